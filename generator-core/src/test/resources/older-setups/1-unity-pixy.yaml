@@ -1,7 +1,6 @@
-title: An image of Kafka, Pixy and Kontrol
-about: >-
-  A StatefulSet from 2017 with an image that contains Kafka 0.10.2.1, the proxy Pixy and the agent Kontrol. In the sample, each is a
-  container of its own, with its own image.
+# An image of Kafka, Pixy and Kontrol.
+# A StatefulSet from 2017 with an image that contains Kafka 0.10.2.1, the proxy Pixy and the agent Kontrol. In the sample, each is a
+# container of its own, with its own image.
 sample: unity-pixy
 cluster: kafka
 facts:

@@ -1,6 +1,5 @@
-title: A PetSet on minikube
-about: >-
-  Confluent's image in a PetSet, the 2016 name of a StatefulSet. The volumes are directories on the only node.
+# A PetSet on minikube.
+# Confluent's image in a PetSet, the 2016 name of a StatefulSet. The volumes are directories on the only node.
 sample: minikube-hostpath
 cluster: kafka
 facts:

@@ -1,6 +1,5 @@
-title: StatefulSets on Google's cloud
-about: >-
-  Three brokers and three ZooKeeper servers, with separate manifests that must be created in the right order.
+# StatefulSets on Google's cloud.
+# Three brokers and three ZooKeeper servers, with separate manifests that must be created in the right order.
 sample: gcp-statefulset
 cluster: kafka
 facts:

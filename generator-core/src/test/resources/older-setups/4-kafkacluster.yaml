@@ -1,6 +1,5 @@
-title: A Kafkacluster custom resource
-about: >-
-  The example of an operator from 2017 that ignored most of the fields. Here, every field that describes brokers has an effect.
+# A Kafkacluster custom resource.
+# The example of an operator from 2017 that ignored most of the fields. Here, every field that describes brokers has an effect.
 sample: kafkacluster
 cluster: test-cluster-1
 facts:
@@ -65,7 +64,6 @@ facts:
     file: statefulset-test-cluster-1
     path: /spec/template/spec/containers/1
     value: null
-    absent: second container
   - says: "resources.cpu: 1"
     model: Cpu.cores(1)
     file: statefulset-test-cluster-1

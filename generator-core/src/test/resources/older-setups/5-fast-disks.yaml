@@ -1,6 +1,5 @@
-title: A talk about operating Kafka on Kubernetes
-about: >-
-  Notes from a talk that recommends the fast local disks of the nodes and Kafka's own replication, instead of persistent volumes.
+# A talk about operating Kafka on Kubernetes.
+# Notes from a talk that recommends the fast local disks of the nodes and Kafka's own replication, instead of persistent volumes.
 sample: fast-disks
 cluster: fast
 facts:

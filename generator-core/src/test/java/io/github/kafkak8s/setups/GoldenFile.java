@@ -5,8 +5,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
-import java.util.stream.IntStream;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.nodes.MappingNode;
@@ -15,7 +13,7 @@ import org.yaml.snakeyaml.nodes.NodeTuple;
 import org.yaml.snakeyaml.nodes.ScalarNode;
 import org.yaml.snakeyaml.nodes.SequenceNode;
 
-/** A golden file with the places of its fields. */
+/** A golden file as lines and as fields. */
 final class GoldenFile {
     private final List<String> lines;
     private final Node root;
@@ -36,21 +34,9 @@ final class GoldenFile {
         return find(pointer).map(node -> ((ScalarNode) node).getValue());
     }
 
-    /** Number of the line with the scalar at a JSON pointer, from 1. */
-    int lineOf(String pointer) {
-        return find(pointer).orElseThrow().getStartMark().getLine() + 1;
-    }
-
-    /** Number of the first line that is this text, but for what is before and after it, from 1. */
-    OptionalInt lineThatIs(String text) {
-        return IntStream.range(0, lines.size())
-                .filter(i -> lines.get(i).strip().equals(text))
-                .map(i -> i + 1)
-                .findFirst();
-    }
-
-    String line(int number) {
-        return lines.get(number - 1).strip();
+    /** All lines, without their indentation. */
+    List<String> lines() {
+        return lines.stream().map(String::strip).toList();
     }
 
     private Optional<Node> find(String pointer) {

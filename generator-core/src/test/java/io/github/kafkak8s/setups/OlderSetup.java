@@ -13,13 +13,11 @@ import java.util.stream.Stream;
 /**
  * What others once wrote about Kafka on Kubernetes, as facts, and the sample that does what it describes.
  *
- * @param title a few words
- * @param about a sentence or two
  * @param sample folder of the sample
  * @param cluster name of its cluster
  * @param facts its statements, in the order in which it makes them
  */
-record OlderSetup(String title, String about, String sample, String cluster, List<Fact> facts) {
+record OlderSetup(String sample, String cluster, List<Fact> facts) {
     private static final Path FOLDER = Path.of("src/test/resources/older-setups");
 
     /** All of them, in the order of their file names. */
@@ -37,11 +35,7 @@ record OlderSetup(String title, String about, String sample, String cluster, Lis
         List<Fact> facts = new ArrayList<>();
         setup.path("facts").forEach(fact -> facts.add(Fact.of(fact)));
         return new OlderSetup(
-                setup.path("title").asText(),
-                setup.path("about").asText(),
-                setup.path("sample").asText(),
-                setup.path("cluster").asText(),
-                facts);
+                setup.path("sample").asText(), setup.path("cluster").asText(), facts);
     }
 
     /** The golden file that a fact names, relative to the root of the repository. */
