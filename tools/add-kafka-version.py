@@ -63,7 +63,8 @@ Left to decide:
 - Read https://kafka.apache.org/{line.replace(".", "")}/getting-started/upgrade/ for defaults, options of tools and logging.
 - Add keys above that controllers do not read to ControllerConfig.
 - Add what Kafka refuses, as listed below, to {TABLES.relative_to(ROOT)}/broker-checks.tsv.
-- Look whether the image docker.io/apache/kafka:{version} exists. Then set KafkaVersion.OF_NEW_CLUSTERS to {version}.
+- Look whether the image docker.io/apache/kafka:{version} exists. Then set KafkaVersion.OF_NEW_CLUSTERS to {version}, and
+  refresh the goldens and docs/reference.
 """)
 
 

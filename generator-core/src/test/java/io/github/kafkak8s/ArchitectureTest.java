@@ -17,38 +17,55 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
-import io.github.kafkak8s.golden.Samples;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Which packages of the library may use which others, and which other libraries. */
 @AnalyzeClasses(packages = "io.github.kafkak8s", importOptions = ImportOption.DoNotIncludeTests.class)
 class ArchitectureTest {
     private static final String ROOT = "io.github.kafkak8s";
 
-    /** A row of the table of packages in CONTRIBUTING.md: its first cell and its last one. */
-    private static final Pattern ROW = Pattern.compile("(?m)^\\| `([a-z.]+)`.* \\| ([^|]+) \\|$");
+    /** Each line has a package, and then the packages that it may use. These must be above it. */
+    private static final String PACKAGES = """
+            records
+            model            records
+            layout           model
+            facts            layout
+            rewrite          model layout
+            provisioner
+            sidecar
+            config           model layout facts
+            check            records model layout rewrite config
+            yaml
+            resources        model layout config yaml
+            decorate         model layout check resources yaml
+            manifests        model layout config resources yaml
+            chart.template   yaml
+            chart.discovery  chart.template
+            chart.values     records model layout rewrite config check resources yaml chart.discovery chart.template
+            chart.frame      model layout facts config check resources yaml chart.discovery chart.values
+            chart            model layout config resources yaml chart.template chart.discovery chart.values chart.frame
+            changes          model layout facts check yaml
+            plan             layout facts yaml changes
+            takeover         records model layout check yaml
+            output           model layout
+            """;
 
-    /** Each package uses only those in the last cell of its row, and these are above it. */
     @ArchTest
-    static void packagesDependOnEachOtherAsContributorsRead(JavaClasses classes) throws IOException {
-        Map<String, Set<String>> described = new LinkedHashMap<>();
-        ROW.matcher(Files.readString(Samples.root().resolve("CONTRIBUTING.md")))
-                .results()
-                .forEach(row -> described.put(
-                        row.group(1),
-                        Stream.of(row.group(2).split("[,;] ", -1))
-                                .filter(described::containsKey)
-                                .collect(Collectors.toCollection(TreeSet::new))));
+    static void packagesUseOnlyWhatTheirLineLists(JavaClasses classes) {
+        Map<String, List<String>> described = new LinkedHashMap<>();
+        for (String line : PACKAGES.lines().toList()) {
+            List<String> names = List.of(line.split(" +", -1));
+            List<String> used = names.subList(1, names.size());
+            assertThat(used).as("packages above %s", names.get(0)).allMatch(described::containsKey);
+            described.put(names.get(0), used);
+        }
         Map<String, Set<String>> found = new TreeMap<>();
         for (JavaClass type : classes) {
             String user = packageOf(type, described.keySet());
