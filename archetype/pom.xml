@@ -11,7 +11,7 @@
 
   <artifactId>kafka-k8s-archetype</artifactId>
   <name>kafka-k8s: archetype</name>
-  <description>The project of README.md, as a start for one's own.</description>
+  <description>A new project with the description of a small cluster.</description>
 
   <properties>
     <javadoc.placeholder>package</javadoc.placeholder>

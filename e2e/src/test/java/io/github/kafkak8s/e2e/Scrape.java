@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
 /** What the pods of a StatefulSet answer on their metrics port, asked by DNS name as Prometheus would. */
 final class Scrape {
     private static final Path PROMISE =
-            Path.of(System.getProperty("rootDirectory")).resolve("docs/metrics.md");
+            Path.of(System.getProperty("rootDirectory")).resolve("docs/reference/metrics.md");
     /** Through bash, which Kafka's own scripts need, too: not every image has an HTTP client. */
     private static final String GET = "/bin/bash -c 'exec 3<>/dev/tcp/%s/9404"
             + " && printf \"GET /metrics HTTP/1.0\\r\\n\\r\\n\" >&3 && cat <&3'";
@@ -31,7 +31,7 @@ final class Scrape {
     /**
      * Fails for a pod that lacks a promised metric.
      *
-     * @param answering who they are in docs/metrics.md
+     * @param answering who they are in docs/reference/metrics.md
      */
     void check(Set<String> answering) throws IOException {
         Map<String, String> promised = promised(answering);

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Shells can read the commands in the documents, and the goals, parameters, tests and files that they name exist. */
 class CommandsTest {
     private static final Pattern BLOCK = Pattern.compile("^ *```sh\n(.+?)^ *```", Pattern.DOTALL | Pattern.MULTILINE);
-    private static final Pattern IN_TEXT = Pattern.compile("`(mvn [^`]+)`");
+    private static final Pattern IN_TEXT = Pattern.compile("`((?:mvn |-D(?:test|e2e|parity))[^`]+)`");
     private static final Pattern STEP = Pattern.compile("^ *- run: (.+)$", Pattern.MULTILINE);
 
     private static final Pattern GOAL = Pattern.compile("kafka-k8s:([a-z-]+)");
@@ -58,7 +58,7 @@ class CommandsTest {
         plugin = sources("maven-plugin/src/main");
         properties = new HashSet<>(OF_OTHERS);
         all(PARAMETER, plugin).forEach(properties::add);
-        for (String pom : List.of("pom.xml", "generator-core/pom.xml")) {
+        for (String pom : List.of("pom.xml", "generator-core/pom.xml", "e2e/pom.xml")) {
             all(IN_POM, Files.readString(Samples.root().resolve(pom))).forEach(properties::add);
         }
         classes = new HashSet<>();
@@ -116,7 +116,7 @@ class CommandsTest {
 
     @Test
     void thePageOfThePluginHasAllGoalsAndParameters() throws IOException {
-        String page = Files.readString(Samples.root().resolve("docs/maven-plugin.md"));
+        String page = Files.readString(Samples.root().resolve("docs/reference/maven-goals.md"));
 
         assertThat(all(ROW, page))
                 .containsAll(all(MOJO, plugin)

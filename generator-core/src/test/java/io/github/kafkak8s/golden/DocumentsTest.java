@@ -35,7 +35,8 @@ class DocumentsTest {
                     .sorted()
                     .toList();
             return Stream.concat(
-                    Stream.of("README.md", "CONTRIBUTING.md", "CHANGELOG.md", "samples/README.md"), pages.stream());
+                    Stream.of("README.md", "CONTRIBUTING.md", "CHANGELOG.md", "samples/README.md", "e2e/README.md"),
+                    pages.stream());
         }
     }
 

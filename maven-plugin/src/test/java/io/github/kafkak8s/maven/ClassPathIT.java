@@ -21,8 +21,8 @@ import org.junit.jupiter.api.io.TempDir;
 class ClassPathIT {
     private static final Path PAGE = MavenRun.root().resolve("docs/dependencies.md");
     private static final String REFRESH = "dependencies.refresh";
-    private static final String HEAD = "|---|---|---|---|\n";
-    private static final Pattern REASON = Pattern.compile("\\| `(\\S+)` \\|.*\\| (.+) \\|\n");
+    private static final String HEAD = "|---|---|---|\n";
+    private static final Pattern REASON = Pattern.compile("\\| `(\\S+)` .*\\| (.+) \\|\n");
     /** Of the license plugin: {@code (Apache-2.0) Apache Commons IO (commons-io:commons-io:2.20.0 - https://…)}. */
     private static final Pattern LICENCE = Pattern.compile("\\(([^)]+)\\) .* \\((\\S+):(\\S+):(\\S+) - .*\\)");
 
@@ -66,18 +66,8 @@ class ClassPathIT {
     private static String row(MatchResult library, Set<String> jars, Map<String, String> reasons) {
         String name = library.group(2) + ":" + library.group(3);
         String jar = library.group(3) + "-" + library.group(4) + ".jar";
-        long bytes = MavenRun.REPOSITORY
-                .resolve(library.group(2).replace('.', '/'))
-                .resolve(Path.of(library.group(3), library.group(4), jar))
-                .toFile()
-                .length();
-        return "| `%s` | %s | %s%s | %s |\n"
-                .formatted(
-                        name,
-                        library.group(1),
-                        bytes,
-                        jars.remove(jar) ? "" : ", inside",
-                        reasons.getOrDefault(name, ""));
+        return "| `%s`%s | %s | %s |\n"
+                .formatted(name, jars.remove(jar) ? "" : " (shaded)", library.group(1), reasons.getOrDefault(name, ""));
     }
 
     private static String licences(String module) throws IOException {

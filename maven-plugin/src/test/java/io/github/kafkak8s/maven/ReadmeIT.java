@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The project that README.md shows, and that the archetype makes. */
+/** The project of README.md, whose POM is in docs/maven-plugin.md. The archetype creates the same files. */
 class ReadmeIT {
     /** The name of a file, a colon, and its text. */
     private static final Pattern FILE = Pattern.compile("`([\\w./]+)`:\n\n```\\w+\n(.+?)```", Pattern.DOTALL);
@@ -21,18 +21,42 @@ class ReadmeIT {
     Path folder;
 
     private static Map<String, String> shown() throws IOException {
-        return FILE.matcher(Files.readString(MavenRun.root().resolve("README.md")))
-                .results()
-                .collect(Collectors.toMap(file -> file.group(1), file -> file.group(2)));
+        String pages = Files.readString(MavenRun.root().resolve("README.md"))
+                + Files.readString(MavenRun.root().resolve("docs/maven-plugin.md"));
+        return FILE.matcher(pages).results().collect(Collectors.toMap(file -> file.group(1), file -> file.group(2)));
     }
 
-    @Test
-    void itRenders() throws IOException {
+    private void createProject() throws IOException {
         for (Map.Entry<String, String> file : shown().entrySet()) {
             Path path = folder.resolve(file.getKey());
             Files.createDirectories(path.getParent());
             Files.writeString(path, file.getValue());
         }
+    }
+
+    @Test
+    void theStepsBeforeProductionAreNotRefused() throws IOException, InterruptedException {
+        createProject();
+        assertThat(MavenRun.withoutCharts(folder, "kafka-k8s:generate").exitCode()).isZero();
+        String readme = Files.readString(MavenRun.root().resolve("README.md"));
+        String steps = readme.substring(readme.indexOf("## Before production"));
+        String removal = steps.lines().filter(line -> line.startsWith("rm ")).findFirst().orElseThrow();
+        String controllers = ".coordination(KRaft.dedicated(3))";
+        assertThat(steps).contains("Remove `.small()`", "Add `" + controllers + "`");
+
+        Process shell = new ProcessBuilder("bash", "-c", removal).directory(folder.toFile()).start();
+        assertThat(shell.waitFor()).isZero();
+        Path description = folder.resolve("src/main/java/com/example/MyKafka.java");
+        Files.writeString(description, Files.readString(description).replace(".small()", controllers));
+        MavenRun generate = MavenRun.withoutCharts(folder, "kafka-k8s:generate");
+
+        assertThat(generate.exitCode()).as(generate.output()).isZero();
+        assertThat(folder.resolve("deploy/my-kafka/manifests/60-statefulset-my-kafka-controller.yaml")).exists();
+    }
+
+    @Test
+    void itRenders() throws IOException {
+        createProject();
 
         MavenRun generate = MavenRun.withoutCharts(folder, "kafka-k8s:generate");
         assertThat(generate.exitCode()).as(generate.output()).isZero();

@@ -1,6 +1,6 @@
 package io.github.kafkak8s.config.monitoring;
 
-/** Every metric that dashboards and alerts may use; {@code docs/metrics.md} says what each means. */
+/** Every metric that dashboards and alerts may use; {@code docs/reference/metrics.md} says what each means. */
 enum Metric {
     UNDER_REPLICATED("kafka_server_replicamanager_underreplicatedpartitions", Source.BROKERS),
     UNDER_MIN_ISR("kafka_server_replicamanager_underminisrpartitioncount", Source.BROKERS),

@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The metrics that docs/metrics.md promises are those that panels and alerts may use, and each is in one. */
+/** The metrics that docs/reference/metrics.md promises are those that panels and alerts may use, and each is in one. */
 class MetricsPageTest {
     private static final KafkaCluster COMBINED = KafkaCluster.named("watched")
             .metrics(Metrics.javaAgent())
@@ -42,7 +42,7 @@ class MetricsPageTest {
 
     @Test
     void thePageHasEveryMetric() throws IOException {
-        Map<String, String> page = Files.readString(Samples.root().resolve("docs/metrics.md"))
+        Map<String, String> page = Files.readString(Samples.root().resolve("docs/reference/metrics.md"))
                 .lines()
                 .filter(line -> line.matches("\\| `[a-z]+_.*"))
                 .map(row -> row.split(" *\\| *", -1))
