@@ -11,7 +11,7 @@
 
   <name>kafka-k8s</name>
   <description>Turns a typed Java description of an Apache Kafka cluster into plain Kubernetes YAML.</description>
-  <url>https://github.com/kafkak8s/kafka-k8s</url>
+  <url>${repository.url}</url>
   <inceptionYear>2026</inceptionYear>
   <licenses>
     <license>
@@ -22,7 +22,6 @@
   <developers>
     <developer>
       <name>The kafka-k8s authors</name>
-      <url>https://github.com/kafkak8s</url>
     </developer>
   </developers>
 
@@ -36,12 +35,16 @@
 
   <scm child.scm.connection.inherit.append.path="false" child.scm.developerConnection.inherit.append.path="false"
     child.scm.url.inherit.append.path="false">
-    <connection>scm:git:https://github.com/kafkak8s/kafka-k8s.git</connection>
-    <developerConnection>scm:git:ssh://git@github.com/kafkak8s/kafka-k8s.git</developerConnection>
-    <url>https://github.com/kafkak8s/kafka-k8s</url>
+    <connection>scm:git:${repository.url}.git</connection>
+    <developerConnection>scm:git:${repository.url}.git</developerConnection>
+    <url>${repository.url}</url>
   </scm>
 
   <properties>
+    <!-- The addresses of the Git repository and of the documentation site, without a slash at the end. Set them when you publish the project. -->
+    <repository.url />
+    <site.url />
+
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.reporting.outputEncoding>UTF-8</project.reporting.outputEncoding>
@@ -521,7 +524,7 @@
 
   <profiles>
     <profile>
-      <!-- All that each build leaves out to be fast: before a release, and every night. See docs/tests.md. -->
+      <!-- All that each build leaves out to be fast: before a release, and every night. -->
       <id>thorough</id>
       <activation>
         <property>
@@ -675,7 +678,7 @@
       </properties>
     </profile>
     <profile>
-      <!-- The rendered samples on a real Kubernetes, instead of the other tests: see CONTRIBUTING.md. -->
+      <!-- The rendered samples on a real Kubernetes, instead of the other tests: see e2e/README.md. -->
       <id>e2e</id>
       <modules>
         <module>e2e</module>

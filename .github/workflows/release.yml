@@ -27,6 +27,8 @@ jobs:
           server-password: CENTRAL_PASSWORD
       - name: The tag is the version
         run: test "v$(mvn -q help:evaluate -Dexpression=project.version -DforceStdout)" = "$GITHUB_REF_NAME"
+      - name: repository.url in pom.xml is this repository
+        run: test "$(mvn -q help:evaluate -Dexpression=repository.url -DforceStdout)" = "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY"
       - run: mvn -B -ntp verify -Pthorough
       - run: mvn -B -ntp -Prelease deploy -Dgpg.signer=bc -DskipUpload=false
         env:

@@ -1,13 +1,8 @@
-# Read by tools/site.py. Paths are those of the repository. Material for MkDocs can read this file, too.
-site_name: kafka-k8s
+# tools/site.py adds the name, the version and the addresses from pom.xml, and runs Zensical. Paths are those of the repository.
 # What search engines show below the title.
 site_description: Apache Kafka on Kubernetes without an operator. Generate YAML and a Helm chart from Java, or take over a Bitnami installation with its data.
-site_url: https://kafkak8s.github.io/kafka-k8s/
 site_dir: html
 docs_dir: pages
-repo_url: https://github.com/kafkak8s/kafka-k8s
-repo_name: kafkak8s/kafka-k8s
-edit_uri: edit/main/
 theme:
   name: material
   custom_dir: overrides
@@ -18,7 +13,6 @@ theme:
   icon:
     repo: fontawesome/brands/github
   features:
-    - content.action.edit
     - content.code.copy
     - navigation.footer
     - navigation.sections
@@ -34,11 +28,12 @@ theme:
       scheme: slate
       toggle: {icon: lucide/moon, name: Light mode}
 extra_css:
-  - tables.css
+  - layout.css
 markdown_extensions:
+  - attr_list
   - tables
   - toc: {permalink: true, toc_depth: 3}
-  - pymdownx.highlight
+  - pymdownx.highlight: {pygments_lang_class: true}
   - pymdownx.superfences
 validation:
   links: {anchors: warn, not_found: warn}
@@ -46,37 +41,34 @@ nav:
   - Start:
     - Quick start: README.md
     - Samples: samples/README.md
-    - Safeguards: docs/safeguards.md
-    - Versions and tests: docs/tests.md
-    - Alternatives: docs/alternatives.md
-  - Guides:
-    - Describe a cluster:
-      - Listeners and TLS: docs/listeners.md
-      - Topics and applications: docs/topics.md
-      - Storage: docs/storage.md
-      - Tiered storage: docs/tiered-storage.md
-      - Nodes, zones and pools: docs/scheduling.md
-      - CPU, memory and containers: docs/pods.md
-      - Istio and Vault: docs/mesh.md
-      - Broker settings: docs/configuration.md
-      - Images: docs/images.md
-      - Metrics and alerts: docs/metrics.md
-      - Companions: docs/companions.md
-      - Any Kubernetes field: docs/decorations.md
-    - Deploy and review:
-      - Environments and reviews: docs/repository.md
-      - Helm, Argo CD and Flux: docs/chart.md
-    - Change a running cluster:
-      - Plans: docs/plan.md
-      - Update kafka-k8s: docs/updating.md
-      - More and fewer brokers: docs/scaling.md
-      - From ZooKeeper to KRaft: docs/migration.md
-      - Take over another Kafka: docs/takeover.md
-  - Reference:
+    - Take over a running Kafka: docs/takeover.md
+  - Describe:
+    - Listeners, TLS and access from outside: docs/listeners.md
+    - Topics, users and ACLs: docs/topics.md
+    - Storage: docs/storage.md
+    - Tiered storage: docs/tiered-storage.md
+    - Nodes, zones and pools: docs/scheduling.md
+    - CPU, memory and containers: docs/pods.md
+    - Broker settings: docs/configuration.md
+    - Images and registries: docs/images.md
+    - Metrics and alerts: docs/metrics.md
+    - UIs and Schema Registry: docs/companions.md
+    - Istio and Vault: docs/mesh.md
+    - Any Kubernetes field: docs/decorations.md
+  - Deploy:
+    - Helm, Argo CD and Flux: docs/chart.md
+    - Environments and reviews: docs/repository.md
     - Maven plugin: docs/maven-plugin.md
     - Gradle: docs/gradle.md
+  - Operate:
+    - Sizes, upgrades, backups and leaving: docs/operations.md
+    - Plan a change: docs/plan.md
     - Effects of changes: docs/changes.md
-    - Description:
+    - Add and remove brokers: docs/scaling.md
+    - From ZooKeeper to KRaft: docs/migration.md
+    - Update kafka-k8s: docs/updating.md
+  - Reference:
+    - Java options (Javadoc):
       - Cluster: docs/reference/cluster.md
       - Brokers: docs/reference/brokers.md
       - Controllers and ZooKeeper: docs/reference/coordination.md
@@ -87,9 +79,15 @@ nav:
       - Topics and applications: docs/reference/topics.md
       - Metrics and companions: docs/reference/companions.md
     - Chart values: docs/reference/chart-values.md
-    - Scanner findings: docs/waivers.md
+    - Maven goals and parameters: docs/reference/maven-goals.md
+    - Metrics: docs/reference/metrics.md
+  - About:
+    - Supported versions: docs/tests.md
+    - Safeguards: docs/safeguards.md
+    - Alternatives: docs/alternatives.md
+    - Security scanners: docs/waivers.md
     - Libraries and licences: docs/dependencies.md
     - Benchmarks: docs/benchmarks.md
-    - Older setups: docs/older-setups.md
-  - Changes: CHANGELOG.md
-  - Contributing: CONTRIBUTING.md
+    - Changelog: CHANGELOG.md
+    - Contributing: CONTRIBUTING.md
+    - End-to-end tests: e2e/README.md

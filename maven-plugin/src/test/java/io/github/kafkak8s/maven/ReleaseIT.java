@@ -61,7 +61,8 @@ class ReleaseIT {
     void centralGetsAllThatItRequires() throws IOException, InterruptedException, GeneralSecurityException {
         Path group = one.staged().resolve("io/github/kafkak8s");
         Model parent = pom(group, "parent");
-        assertThat(parent.getUrl()).isEqualTo("https://github.com/kafkak8s/kafka-k8s");
+        assertThat(parent.getUrl()).isEqualTo("${repository.url}");
+        assertThat(parent.getProperties()).containsEntry("repository.url", Releaser.REPOSITORY_URL);
         assertThat(parent.getLicenses()).extracting("name").containsExactly("Apache-2.0");
         assertThat(parent.getDevelopers())
                 .extracting("name")

@@ -16,6 +16,7 @@ import java.nio.file.Path;
  * @param options of every JVM
  */
 record Releaser(Path home, Path key, String umask, String options) {
+    static final String REPOSITORY_URL = "https://git.example.com/kafka-k8s";
 
     Path sources() {
         return home.resolve("sources");
@@ -26,7 +27,7 @@ record Releaser(Path home, Path key, String umask, String options) {
         return sources().resolve("target/central-staging");
     }
 
-    /** Copies the work tree, also what is not committed yet, and sets the version as CONTRIBUTING.md tells it. */
+    /** Copies the work tree, also what is not committed yet, and sets the version and the address as CONTRIBUTING.md tells it. */
     void checkOut(String version) throws IOException, InterruptedException {
         Files.createDirectories(sources());
         run(
@@ -37,6 +38,9 @@ record Releaser(Path home, Path key, String umask, String options) {
                 sources(),
                 "git init -q && git add . && git grep -lz %1$s | xargs -0 perl -pi -e 's/\\Q%1$s/%2$s/g'"
                         .formatted(System.getProperty("projectVersion"), version));
+        run(
+                sources(),
+                "perl -pi -e 's|<repository.url.*|<repository.url>%s</repository.url>|' pom.xml".formatted(REPOSITORY_URL));
     }
 
     void maven(Path project, String arguments) throws IOException, InterruptedException {
