@@ -27,7 +27,7 @@ final class Differences {
                     .findFirst()
                     .ifPresentOrElse(
                             podSet -> compare(podSet, set, files, differences),
-                            () -> differences.add("the StatefulSet " + set.name() + ", or a pod of it"));
+                            () -> differences.add("the StatefulSet " + set.name() + " or one of its pods"));
         }
         return differences;
     }
@@ -45,16 +45,16 @@ final class Differences {
                         + data.folder())
                 .toList();
         if (!claims.isEmpty() && !same.equals(claims)) {
-            differences.add("the folders " + claims + " on claims of " + set.name());
+            differences.add("the folders " + claims + " on the volume claims of " + set.name());
         }
         for (int ordinal = 0; ordinal < set.replicas(); ordinal++) {
             String pod = podSet.pod(ordinal);
             if (!files.nodeId(pod).equals(Optional.of(podSet.nodeIds().of(ordinal)))) {
-                differences.add("the id of " + pod);
+                differences.add("the node ID of " + pod);
             }
             if (podSet.layout().isWithKRaft()
                     && !files.clusterId(pod).equals(Optional.of(Names.clusterId(podSet.cluster())))) {
-                differences.add("the cluster id of " + pod);
+                differences.add("the cluster ID of " + pod);
             }
         }
         Endpoint ours = podSet.layout().replication().get(0);
@@ -63,7 +63,7 @@ final class Differences {
         if (set.isBroker()
                 && !(ours.name().equals(between)
                         && Integer.valueOf(ours.port().number()).equals(port))) {
-            differences.add("the listener between brokers, " + between);
+            differences.add("the inter-broker listener " + between);
         }
     }
 }

@@ -94,15 +94,17 @@ public final class Import {
         NodeFiles files = NodeFiles.of(request.nodeFiles().orElse(""));
         List<String> unknown = files.missing(pods);
         if (!unknown.isEmpty()) {
-            throw new ImportException("Only the disks of " + String.join(", ", unknown)
-                    + " know their ids. Run this, and add -Dkafka-k8s.meta=meta.txt:\n\n"
-                    + NodeFilesCommand.of(sets));
+            throw new ImportException(
+                    "import needs the node IDs and the cluster ID from the disks of " + String.join(", ", unknown)
+                            + ". Run the following command, then run import again with -Dkafka-k8s.meta=meta.txt:\n\n"
+                            + NodeFilesCommand.of(sets));
         }
         Expression<KafkaCluster> description = new RunningBrokers(sets, files).describe(request.accepted());
         KafkaCluster cluster = description.value();
         List<String> differences = Differences.of(cluster, sets, files);
         if (!differences.isEmpty()) {
-            throw new ImportException("What was written would not find what runs. Please report this:\n"
+            throw new ImportException("The description would not match the running cluster, so import wrote nothing."
+                    + " Please report this as a bug. These items differ:\n"
                     + String.join("\n", differences));
         }
         Installation installation = new Installation(
@@ -116,32 +118,37 @@ public final class Import {
         if (!installation.isRelease()) {
             pages.put(Installation.BEFORE, installation.before(request.objects()));
         }
-        return result(request, description, pages, "A Kafka that something else installed, taken over with its data.");
+        return result(
+                request,
+                description,
+                pages,
+                "A Kafka cluster that was taken over, with its data, from another installation.");
     }
 
     /** Refuses pods that no description can take over, whatever their disks say. */
     private static void check(KafkaSet set) {
         if (set.replicas() == 0 || set.object().at("spec", "ordinals", "start").isPresent()) {
-            throw new ImportException(set.object() + ": has no pods, or counts them from another number than 0"
-                    + " (spec.ordinals). Scale it to what it was, and get the objects again.");
+            throw new ImportException(set.object() + ": has no pods, or does not number them from 0 (spec.ordinals)."
+                    + " If it is scaled to zero, scale it back up and export the objects again.");
         }
         for (String dir : set.logDirs()) {
             if (dir.contains("$")) {
-                throw new ImportException(set.object() + ": the folder with records, " + dir
-                        + ", has another name for each pod, which no description says. Have an init container rename it"
-                        + " to one name, set log.dirs to that, and get the objects again.");
+                throw new ImportException(set.object() + ": the log directory " + dir
+                        + " has a different name in each pod, which kafka-k8s does not support."
+                        + " Use an init container to rename it to the same name in all pods."
+                        + " Then set log.dirs to that name, and export the objects again.");
             }
         }
         // Between the two, there are controllers that no description has: new pods would end the migration, or lose it.
         if (set.setting("zookeeper.metadata.migration.enable").orElse("").equals("true")) {
-            throw new ImportException(set.object() + ": is on its way from ZooKeeper to KRaft"
-                    + " (zookeeper.metadata.migration.enable). Go on until no pod has this setting any more, and get the"
-                    + " objects again.");
+            throw new ImportException(
+                    set.object() + ": is migrating from ZooKeeper to KRaft (zookeeper.metadata.migration.enable)."
+                            + " Finish the migration and remove this setting from all pods, then export the objects again.");
         }
         if (KafkaSettings.areMissing(set)) {
-            throw new ImportException(
-                    set.object() + ": its settings are in a ConfigMap that the input lacks. Add what this"
-                            + " prints:\n\nkubectl get configmap -n " + Shell.word(set.namespace()) + " -o yaml");
+            throw new ImportException(set.object() + ": its settings are in a ConfigMap that is missing from the input."
+                    + " Add the output of this command to the input:\n\nkubectl get configmap -n "
+                    + Shell.word(set.namespace()) + " -o yaml");
         }
     }
 
@@ -149,11 +156,11 @@ public final class Import {
         CustomResources resources = new CustomResources(objects);
         if (resources.cluster().isEmpty()) {
             throw new ImportException("""
-                    The input has no StatefulSet that runs Kafka. Use what this prints:
+                    The input contains no StatefulSet that runs Kafka. Use the output of this command:
 
                     kubectl get statefulset,service,configmap,pvc -n NAMESPACE -o yaml
 
-                    Pods of a Deployment cannot be taken over: describe a new cluster, and copy the records, see docs/takeover.md.""");
+                    If Kafka runs as a Deployment, it cannot be taken over. Describe a new cluster and copy the records to it; see docs/takeover.md.""");
         }
         Expression<KafkaCluster> description = resources.describe(request.accepted());
         KafkaCluster cluster = description.value();
@@ -165,7 +172,7 @@ public final class Import {
                         NewClusterPage.of(
                                         cluster, resources.cluster().get(), request.folder(request.rendered(), cluster))
                                 + OutcomeTable.of(objects, objects.all()))),
-                "What somebody asked an operator for.");
+                "A new Kafka cluster, imported from an operator's custom resource.");
     }
 
     private static Result result(
@@ -187,8 +194,8 @@ public final class Import {
         Map<String, List<KafkaSet>> byInstance =
                 all.stream().collect(Collectors.groupingBy(KafkaSet::instance, TreeMap::new, Collectors.toList()));
         if (instance.isPresent() ? !byInstance.containsKey(instance.get()) : byInstance.size() > 1) {
-            throw new ImportException("The input has the installations " + String.join(", ", byInstance.keySet())
-                    + ". Choose one with -Dkafka-k8s.instance=NAME");
+            throw new ImportException("The input contains these installations: "
+                    + String.join(", ", byInstance.keySet()) + ". Choose one with -Dkafka-k8s.instance=NAME");
         }
         return byInstance.get(instance.orElse(byInstance.keySet().iterator().next()));
     }

@@ -31,18 +31,20 @@ class DifferencesTest {
 
     static Stream<Arguments> mistakes() {
         return Stream.of(
-                arguments(brokers(b -> b.name("kafka")), "the StatefulSet mine-kafka, or a pod of it"),
-                arguments(brokers(b -> b.count(2)), "the StatefulSet mine-kafka, or a pod of it"),
+                arguments(brokers(b -> b.name("kafka")), "the StatefulSet mine-kafka or one of its pods"),
+                arguments(brokers(b -> b.count(2)), "the StatefulSet mine-kafka or one of its pods"),
                 arguments(brokers(b -> b.serviceName("kafka")), "the Service mine-kafka-headless"),
-                arguments(brokers(b -> b.logFolder("logs")), "the folders [data/data] on claims of mine-kafka"),
+                arguments(
+                        brokers(b -> b.logFolder("logs")),
+                        "the folders [data/data] on the volume claims of mine-kafka"),
                 arguments(
                         brokers(b -> b.storage(Storage.claim(Size.gibibytes(8)).named("x"))),
-                        "the folders [data/data] on claims of mine-kafka"),
-                arguments(brokers(b -> b.nodeIds(0, 1, 3)), "the id of mine-kafka-2"),
-                arguments(RIGHT.clusterId("other"), "the cluster id of mine-kafka-0"),
+                        "the folders [data/data] on the volume claims of mine-kafka"),
+                arguments(brokers(b -> b.nodeIds(0, 1, 3)), "the node ID of mine-kafka-2"),
+                arguments(RIGHT.clusterId("other"), "the cluster ID of mine-kafka-0"),
                 arguments(
                         RIGHT.security(s -> s.inherited(Inherited.between("INTERNAL", 9095))),
-                        "the listener between brokers, INTERNAL"));
+                        "the inter-broker listener INTERNAL"));
     }
 
     private static KafkaCluster brokers(UnaryOperator<Brokers> change) {

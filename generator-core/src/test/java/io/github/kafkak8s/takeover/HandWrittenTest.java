@@ -173,13 +173,13 @@ class HandWrittenTest {
         return Stream.of(
                 arguments(
                         set(env("{name: KAFKA_LOG_DIRS, value: /var/lib/kafka/data/$HOSTNAME}"), ""),
-                        "/var/lib/kafka/data/$HOSTNAME, has another name for each pod"),
+                        "/var/lib/kafka/data/$HOSTNAME has a different name in each pod"),
                 arguments(
                         set(
                                 "volumeMounts: [{name: disk, mountPath: /var/lib/kafka/data}], env: [" + ZOOKEEPER
                                         + "]",
                                 "volumes: [{name: disk, hostPath: {path: /disks/kafka}}]"),
-                        "are on a volume of the kind hostPath, which no description takes over"),
+                        "are on a volume of type hostPath, which kafka-k8s cannot take over"),
                 arguments(
                         set(env(), "volumes: [{name: c, configMap: {name: settings}}]"),
                         "kafka-k8s.accept=files:settings"),
@@ -192,7 +192,16 @@ class HandWrittenTest {
                                                 "export KAFKA_ADVERTISED_LISTENERS=PLAINTEXT://$HOSTNAME:9092,EXTERNAL://$IP:$((31090 + $ID))"),
                                         "")
                                 + service("type: NodePort, clusterIP: 10.0.0.7, ports: [{port: 31090}]"),
-                        "the listener EXTERNAL, whose port, $((31090 + $ID)), differs between the brokers"),
+                        "the listener EXTERNAL, which has a different port on each broker ($((31090 + $ID)))"),
+                arguments(
+                        set(env(), "") + service("clusterIP: 10.0.0.7, ports: [{port: 80, targetPort: 9092}]"),
+                        "only the pods' own ports, [9092]. Add one of these ports to this Service"),
+                arguments(
+                        set(env(), "")
+                                + service("clusterIP: 10.0.0.7, ports: [{port: 9092}]")
+                                + service("clusterIP: 10.0.0.8, ports: [{port: 9092}]")
+                                        .replace("name: orders", "name: orders-too"),
+                        "Only one bootstrap Service is taken over, so switch these clients to orders."),
                 arguments(set(env(), "hostNetwork: true"), "kafka-k8s.accept=listener:PLAINTEXT"),
                 // Only the port differs between the brokers: their clients are outside all the same.
                 arguments(
@@ -201,13 +210,13 @@ class HandWrittenTest {
                                         "export KAFKA_LISTENERS=PLAINTEXT://:9092,CLIENT://:9094 KAFKA_LISTENER_SECURITY_PROTOCOL_MAP=PLAINTEXT:PLAINTEXT,CLIENT:PLAINTEXT"
                                                 + " KAFKA_ADVERTISED_LISTENERS=PLAINTEXT://$HOSTNAME:9092,CLIENT://kafka.example.com:$((31090 + $ID))"),
                                 ""),
-                        "clients outside of Kubernetes use the listener CLIENT, and not each broker"),
+                        "clients outside Kubernetes use the listener CLIENT, but not every broker"),
                 arguments(
                         set(env("{name: KAFKA_SUPER_USERS, value: \"User:a\\nUser:b\"}"), ""),
                         "kafka-k8s.accept=setting:super.users"),
                 arguments(
                         set(env("{name: KAFKA_LISTENERS, value: 'PLAINTEXT://:${PORT}'}"), ""),
-                        "The port of the listener between brokers, PLAINTEXT, is ${PORT}"));
+                        "The inter-broker listener PLAINTEXT uses the port ${PORT}"));
     }
 
     /** Its command must run in the old pods. */
@@ -231,9 +240,9 @@ class HandWrittenTest {
                                         "{name: POD_IP, value: x}"),
                                 ""))
                         .page())
-                .contains("env[KAFKA_OPTS]` | not carried over: an option of the JVM or its logging.")
-                .contains("env[TZ]` | not carried over: add it if you still need it")
-                .contains("env[POD_IP]` | ours instead");
+                .contains("env[KAFKA_OPTS]` | not carried over: JVM or logging options.")
+                .contains("env[TZ]` | not carried over: if you still need this field")
+                .contains("env[POD_IP]` | handled automatically");
     }
 
     @ParameterizedTest

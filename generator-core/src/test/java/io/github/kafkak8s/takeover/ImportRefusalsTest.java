@@ -27,7 +27,7 @@ class ImportRefusalsTest {
                 arguments(
                         Source.PLAIN,
                         change("subPath: kafka", "subPathExpr: $(POD_NAME)"),
-                        "in another folder for each pod"),
+                        "in a different folder for each pod"),
                 arguments(
                         Source.BITNAMI_22,
                         change(
@@ -63,13 +63,13 @@ class ImportRefusalsTest {
                         change(
                                 "- configMap:\n            name: mine-kafka-controller-configuration",
                                 "- configMap:\n            name: own"),
-                        "its settings are in a ConfigMap that the input lacks."),
+                        "its settings are in a ConfigMap that is missing from the input."),
                 arguments(
                         Source.BITNAMI_17,
                         change(
                                 "KAFKA_CFG_LOG_RETENTION_CHECK_INTERVALS_MS, value: \"300000\"",
                                 "KAFKA_CFG_ZOOKEEPER_METADATA_MIGRATION_ENABLE, value: \"true\""),
-                        "is on its way from ZooKeeper to KRaft"),
+                        "is migrating from ZooKeeper to KRaft"),
                 arguments(
                         Source.BITNAMI_17,
                         change("KAFKA_CFG_LOG_RETENTION_CHECK_INTERVALS_MS", "KAFKA_ZOOKEEPER_PASSWORD"),
@@ -77,25 +77,28 @@ class ImportRefusalsTest {
                 arguments(
                         Source.BITNAMI_17,
                         change("/bitnami/kafka/data", "\"/bitnami/kafka/data,/tmp/data\""),
-                        "mine-kafka has only some of its records on claims"),
-                arguments(Source.BITNAMI_17, change("replicas: 1", "replicas: 3"), "on one claim for several pods"),
+                        "mine-kafka has only some of its log directories on volume claims"),
+                arguments(
+                        Source.BITNAMI_17,
+                        change("replicas: 1", "replicas: 3"),
+                        "on a volume claim that several pods share"),
                 arguments(
                         Source.BITNAMI_31,
                         change(
                                 "sasl.mechanism.inter.broker.protocol=PLAIN",
                                 "sasl.mechanism.inter.broker.protocol=OAUTHBEARER"),
-                        "Pods log in to each other with OAUTHBEARER"),
+                        "The old pods authenticate to each other with OAUTHBEARER"),
                 arguments(
                         Source.BITNAMI_32,
                         (UnaryOperator<String>)
                                 text -> text.replace("CONTROLLER:", "CTRL:").replace("names=CONTROLLER", "names=CTRL"),
-                        "Controllers find each other by the name of their listener, which is CTRL"),
+                        "The controller listener is named CTRL, but the new pods name it CONTROLLER"),
                 arguments(
                         Source.BITNAMI_31,
                         change(
                                 "valueFrom:\n              secretKeyRef:\n                key: client-passwords",
                                 "value: hunter2\n            x:\n              y:\n                z: a"),
-                        "the new pods need this password in a Secret, with the key client-passwords"),
+                        "the new pods need this password in a Secret, under the key client-passwords"),
                 arguments(
                         Source.BITNAMI_31,
                         change("CLIENT://advertised-address-placeholder:9092", "CLIENT://kafka.example.com:9092"),
@@ -105,18 +108,23 @@ class ImportRefusalsTest {
                         change("CLIENT://advertised-address-placeholder:9092", "CLIENT://[2001:db8::21]:9092"),
                         "kafka-k8s.accept=listener:CLIENT"),
                 arguments(Source.BITNAMI_22, change("replicas: 3", "replicas: 0"), "has no pods"),
-                arguments(Source.BITNAMI_22, change("broker,controller", "broker"), "has brokers and no controllers"),
                 arguments(
-                        Source.BITNAMI_22, change("broker,controller", "controller"), "has controllers and no brokers"),
+                        Source.BITNAMI_22,
+                        change("broker,controller", "broker"),
+                        "contains brokers but no controllers"),
+                arguments(
+                        Source.BITNAMI_22,
+                        change("broker,controller", "controller"),
+                        "contains controllers but no brokers"),
                 arguments(
                         Source.BITNAMI_18,
                         UnaryOperator.identity(),
-                        "Service mine-kafka-0-external.spec.ports[tcp-kafka] (line 111): clients outside of Kubernetes use the"
+                        "Service mine-kafka-0-external.spec.ports[tcp-kafka] (line 111): clients outside Kubernetes use the"
                                 + " listener EXTERNAL"),
                 arguments(
                         Source.BITNAMI_31,
                         change("pod-name: mine-kafka-controller-2", "pod-name: mine-kafka-controller-1"),
-                        "the listener EXTERNAL, and not each broker has a Service of its own for them"),
+                        "the listener EXTERNAL, but not every broker has its own Service for this listener"),
                 arguments(
                         Source.BITNAMI_31,
                         change("type: ClusterIP", "type: LoadBalancer"),
@@ -124,11 +132,11 @@ class ImportRefusalsTest {
                 arguments(
                         Source.CLOUD_PIRATES,
                         UnaryOperator.identity(),
-                        "the records in /var/lib/kafka/data are on no claim"),
+                        "the records in /var/lib/kafka/data are not on a volume claim"),
                 arguments(
                         Source.BITNAMI_22,
                         change("INTERNAL:PLAINTEXT", "INTERNAL:SSL"),
-                        "Pods use TLS between each other (INTERNAL is SSL)."),
+                        "The old pods connect to each other with TLS (INTERNAL is SSL)."),
                 arguments(
                         Source.BITNAMI_22,
                         change("CLIENT:PLAINTEXT", "CLIENT:SASL_SSL"),
@@ -136,13 +144,14 @@ class ImportRefusalsTest {
                 arguments(
                         Source.BITNAMI_22,
                         change("kafka:3.5.1-debian-11-r7", "kafka:latest"),
-                        "says no version of Kafka"),
-                arguments(Source.BITNAMI_22, change("kafka:3.5.1-debian", "kafka:3.2.0-debian"), "before 3.3"),
+                        "does not contain a Kafka version"),
+                arguments(
+                        Source.BITNAMI_22, change("kafka:3.5.1-debian", "kafka:3.2.0-debian"), "older than Kafka 3.3"),
                 arguments(Source.BITNAMI_22, change("kafka:3.5.1-debian", "kafka:9.1.0-debian"), "is newer than Kafka"),
                 arguments(
                         Source.BITNAMI_22,
                         change("kind: StatefulSet", "kind: Secret"),
-                        "The input has a Secret, at line 1. None is needed"),
+                        "The input contains a Secret at line 1, and import needs no Secrets"),
                 arguments(
                         Source.BITNAMI_22,
                         change("replicas: 3", "replicas: 3\n  replicas: 4"),
@@ -172,7 +181,7 @@ class ImportRefusalsTest {
                 arguments(
                         Source.BITNAMI_22,
                         change("  name: mine-kafka\n  namespace", "  name: $(reboot)\n  namespace"),
-                        "whose kind or name Kubernetes would refuse"));
+                        "has an invalid kind or name"));
     }
 
     private static UnaryOperator<String> change(String before, String after) {
@@ -204,7 +213,7 @@ class ImportRefusalsTest {
         assertThatThrownBy(() -> Import.of(Source.request(
                         Source.BITNAMI_31.objects(),
                         Source.BITNAMI_31.nodeFiles().map(files -> files.replaceAll("(?m)^advertised.*$", "")))))
-                .hasMessageContaining("lacks its addresses. Make it again");
+                .hasMessageContaining("its addresses are missing from the kafka-k8s.meta file. Run import without");
     }
 
     @Test
@@ -212,7 +221,7 @@ class ImportRefusalsTest {
         String files = Source.BITNAMI_22.nodeFiles().orElseThrow().replaceFirst("id=-2nS", "id=other");
 
         assertThatThrownBy(() -> Import.of(Source.request(Source.BITNAMI_22.objects(), Optional.of(files))))
-                .hasMessageContaining("The pods have data of several clusters");
+                .hasMessageContaining("The pods hold data from different Kafka clusters");
     }
 
     @Test
@@ -220,7 +229,7 @@ class ImportRefusalsTest {
         String two = Source.BITNAMI_22.objects() + "---\n" + Source.YOLEAN.objects();
         Import.Request all = Source.request(two, Source.BITNAMI_22.nodeFiles());
 
-        assertThatThrownBy(() -> Import.of(all)).hasMessageContaining("the installations kafka, mine");
+        assertThatThrownBy(() -> Import.of(all)).hasMessageContaining("these installations: kafka, mine");
         assertThat(Import.of(new Import.Request(
                                 two, all.nodeFiles(), Optional.of("mine"), Set.of(), "com.example", "", "deploy"))
                         .cluster()

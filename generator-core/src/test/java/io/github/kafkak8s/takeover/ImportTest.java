@@ -270,7 +270,8 @@ class ImportTest {
 
         assertThat(result.source()).contains(".set(\"log.retention.hours\", \"72\")");
         assertThat(result.page())
-                .contains("env[KAFKA_CFG_LOG_RETENTION_HOURS]` | not carried over: had no effect: images of Bitnami");
+                .contains(
+                        "env[KAFKA_CFG_LOG_RETENTION_HOURS]` | not carried over: it had no effect, because Bitnami images");
     }
 
     /** Charts before 18 have such a variable, and always had it. */
@@ -285,12 +286,12 @@ class ImportTest {
     void controllersThatDecideWhoVotesStillDo() {
         Import.Result older = Source.BITNAMI_32.read();
         assertThat(older.source()).doesNotContain("dynamicQuorum");
-        assertThat(older.page()).contains("comes back without a vote");
+        assertThat(older.page()).contains("restarts as a non-voter");
 
         Import.Result newer = Import.of(Source.request(
                 Source.BITNAMI_32.objects().replace("kafka:4.0.0", "kafka:4.2.0"), Source.BITNAMI_32.nodeFiles()));
         assertThat(newer.source()).contains(".dynamicQuorum()");
-        assertThat(newer.page()).doesNotContain("comes back without a vote");
+        assertThat(newer.page()).doesNotContain("restarts as a non-voter");
     }
 
     @Test

@@ -13,7 +13,7 @@ import io.github.kafkak8s.model.storage.Storage;
 import io.github.kafkak8s.model.unit.Cpu;
 import io.github.kafkak8s.model.unit.Size;
 
-/** A Kafka that something else installed, taken over with its data. */
+/** A Kafka cluster that was taken over, with its data, from another installation. */
 public final class MineKafka implements KafkaClusterDefinition {
     @Override
     public KafkaCluster define() {
@@ -30,10 +30,10 @@ public final class MineKafka implements KafkaClusterDefinition {
                         .logFolder("data")
                         .storage(Storage.claim(Size.gibibytes(8)))
                         .config(c -> c.set("log.retention.hours", "72")
-                                // As before: topics with two replicas take records while one of them is away.
+                                // As before, topics with two replicas accept writes while one replica is down.
                                 .set("min.insync.replicas", "1")))
                 .networking(n -> n.bootstrapService("mine-kafka"))
-                // Temporary: old and new pods talk to each other like this. See docs/takeover.md for the way to TLS.
+                // Temporary: lets old and new pods connect to each other. To move to TLS, see docs/takeover.md.
                 .security(s -> s.inherited(Inherited.between("INTERNAL", 9094)
                         .passwords("mine-kafka-user-passwords")
                         .clientUsers("user1")))
@@ -41,7 +41,7 @@ public final class MineKafka implements KafkaClusterDefinition {
                         Listener.inherited("client", 9092).anyPeer(),
                         Listener.inherited("external", 9095)
                                 .access(Access.addresses("198.51.100.0:9095", "198.51.100.1:9095", "198.51.100.2:9095"))
-                                // As before: without encryption, everyone on the way can read records and passwords.
+                                // As before, traffic is unencrypted: eavesdroppers can read records and passwords.
                                 .acceptOpen());
     }
 }

@@ -43,8 +43,9 @@ final class Choices {
                 return cluster;
             }
             if (!leaveOut(problems)) {
-                throw new ImportException("The installation cannot be described as it is:\n"
-                        + problems.stream().map(Problem::toString).collect(Collectors.joining("\n")));
+                throw new ImportException(
+                        "This installation cannot be imported, because its description would be invalid:\n"
+                                + problems.stream().map(Problem::toString).collect(Collectors.joining("\n")));
             }
         }
     }

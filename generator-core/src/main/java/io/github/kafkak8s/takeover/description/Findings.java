@@ -37,7 +37,8 @@ final class Findings {
                 .toList();
         open.forEach(name -> messages.add(byName.get(name)));
         if (!open.isEmpty()) {
-            messages.add("To leave this behind, add -Dkafka-k8s.accept=" + String.join(",", open));
+            messages.add(
+                    "To accept the consequences and import anyway, add -Dkafka-k8s.accept=" + String.join(",", open));
         }
         if (!messages.isEmpty()) {
             throw new ImportException(String.join("\n", messages));

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 
 /** How pods talk to each other: as the old ones do, for as long as both run side by side, or it is an error. */
 record InheritedOptions(KafkaSet brokers, Findings findings) {
-    private static final String INSTEAD = " Stop all pods together instead, see docs/takeover.md.";
+    private static final String INSTEAD = " Copy the records to a new cluster instead; see docs/takeover.md.";
 
     /** What variables with passwords refer to, in the Secrets of Bitnami's charts. */
     private static final Map<String, String> KEYS = Map.of(
@@ -36,9 +36,9 @@ record InheritedOptions(KafkaSet brokers, Findings findings) {
                     Inherited::controllerPort, Optional.ofNullable(ports.get(controllers.get())));
             if (brokers.setting("controller.quorum.bootstrap.servers").isPresent()
                     && !controllers.get().equals("CONTROLLER")) {
-                findings.error(
-                        "Controllers find each other by the name of their listener, which is " + controllers.get()
-                                + ", and CONTROLLER in new pods. Copy the records to a new cluster instead, see docs/takeover.md.");
+                findings.error("The controller listener is named " + controllers.get()
+                        + ", but the new pods name it CONTROLLER, so old and new controllers would not find each other."
+                        + INSTEAD);
             }
         }
         boolean podsLogIn = toBrokers != Login.NONE || (!brokers.isWithZooKeeper() && toControllers != Login.NONE);
@@ -51,8 +51,8 @@ record InheritedOptions(KafkaSet brokers, Findings findings) {
             return Login.NONE;
         }
         if (!protocol.equals("SASL_PLAINTEXT")) {
-            findings.error("Pods use TLS between each other (" + listener + " is " + protocol
-                    + "). Pods with certificates of another kind cannot join them." + INSTEAD);
+            findings.error("The old pods connect to each other with TLS (" + listener + " is " + protocol
+                    + "). The new pods use different certificates and could not join them." + INSTEAD);
             return Login.NONE;
         }
         String said = brokers.setting(mechanism).orElse(Login.PLAIN.toString()).toUpperCase(Locale.ROOT);
@@ -60,8 +60,8 @@ record InheritedOptions(KafkaSet brokers, Findings findings) {
                 .filter(login -> login != Login.NONE && login.toString().equals(said))
                 .findFirst()
                 .orElseGet(() -> {
-                    findings.error("Pods log in to each other with " + said + " (" + mechanism
-                            + "), and new ones know only PLAIN and SCRAM." + INSTEAD);
+                    findings.error("The old pods authenticate to each other with " + said + " (" + mechanism
+                            + "), but the new pods support only PLAIN and SCRAM." + INSTEAD);
                     return Login.NONE;
                 });
     }
@@ -74,17 +74,19 @@ record InheritedOptions(KafkaSet brokers, Findings findings) {
             Field reference = variable.at("valueFrom", "secretKeyRef");
             if (variable.at("value").isPresent()
                     || (reference.isPresent() && !reference.text("key").equals(key))) {
-                findings.error(variable + ": the new pods need this password in a Secret, with the key " + key
-                        + ". Make one as Inherited.passwords(…) says, and have the variable refer to it in the input.");
+                findings.error(variable + ": the new pods need this password in a Secret, under the key " + key
+                        + ". Create the Secret as documented for Inherited.passwords(…)."
+                        + " Then edit the input so that this environment variable refers to the Secret.");
             }
         });
         Field secret = variable("KAFKA_INTER_BROKER_PASSWORD").at("valueFrom", "secretKeyRef", "name");
         Field ofClients = variable("KAFKA_CLIENT_PASSWORDS").at("valueFrom", "secretKeyRef", "name");
         Optional<String> name = secret.given().or(ofClients::given).or(this::mountedSecret);
         if (name.isEmpty()) {
-            findings.error("Pods log in to each other, and no variable says which Secret has the passwords. Make one as"
-                    + " Inherited.passwords(…) says, and add a variable KAFKA_INTER_BROKER_PASSWORD with valueFrom.secretKeyRef to"
-                    + " the input.");
+            findings.error(
+                    "The old pods use passwords, but no environment variable names the Secret that contains"
+                            + " them. Create the Secret as documented for Inherited.passwords(…)."
+                            + " Then add the environment variable KAFKA_INTER_BROKER_PASSWORD to the input, with a valueFrom.secretKeyRef to that Secret.");
             return inherited;
         }
         secret.keep();

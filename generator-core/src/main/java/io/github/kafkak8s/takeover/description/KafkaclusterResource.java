@@ -26,7 +26,10 @@ import java.util.TreeMap;
 record KafkaclusterResource(ResourceFields fields) {
     Expression<KafkaCluster> describe(Field resource) {
         Field spec = resource.at("spec");
-        spec.at("image").became(Outcome.OURS, "the project's own image, of the last line with ZooKeeper");
+        spec.at("image")
+                .became(
+                        Outcome.OURS,
+                        "the new pods use the official image of Apache Kafka 3.9, the last version that supports ZooKeeper");
         boolean metrics = spec.keep("jmxSidecar").text().equals("true");
         String connect = spec.keep("zookeeperConnect").given().orElse("zookeeper:2181");
         Expression<KafkaCluster> cluster = ResourceFields.named(resource, "")

@@ -59,8 +59,8 @@ record ListenerOptions(KafkaSet brokers, OutsideServices outside, NodeFiles file
     private void computed(ListenerAddress address) {
         String name = address.listener();
         if (name.equals(brokers.listeners().betweenBrokers())) {
-            findings.error("The port of the listener between brokers, " + name + ", is " + address.port()
-                    + ", and the input does not say what that is. Write its number there.");
+            findings.error("The inter-broker listener " + name + " uses the port " + address.port()
+                    + ", which import cannot resolve. Replace it with the port number in the input.");
         }
         services()
                 .filter(OutsideServices::isOutside)
@@ -71,9 +71,9 @@ record ListenerOptions(KafkaSet brokers, OutsideServices outside, NodeFiles file
                         service -> findings.add(
                                 "listener:" + name,
                                 service,
-                                "clients outside of Kubernetes use the listener " + name + ", whose port, "
-                                        + address.port()
-                                        + ", differs between the brokers. Describe it with one port and Access.nodePorts(…), see docs/listeners.md."));
+                                "clients outside Kubernetes use the listener " + name
+                                        + ", which has a different port on each broker (" + address.port()
+                                        + "). Describe the listener yourself, with a single port and Access.nodePorts(…); see docs/listeners.md."));
     }
 
     /** Clients use the listener between brokers, too, if there is no other, or if a Service leads them there. */
@@ -113,10 +113,10 @@ record ListenerOptions(KafkaSet brokers, OutsideServices outside, NodeFiles file
                 .toList();
         boolean staying = outside.leadToEachPod(port);
         if (staying && addresses.stream().allMatch(Optional::isPresent)) {
-            outside.leadingTo(port).forEach(service -> service.became(Outcome.KEPT, "with another selector"));
+            outside.leadingTo(port).forEach(service -> service.became(Outcome.KEPT, "only its selector changes"));
             String[] each = addresses.stream().flatMap(Optional::stream).toArray(String[]::new);
             return Optional.of(listener.with(Listener::access, Expression.of(Access::addresses, each))
-                    .because("As before: without encryption, everyone on the way can read records and passwords.")
+                    .because("As before, traffic is unencrypted: eavesdroppers can read records and passwords.")
                     .call(Listener::acceptOpen));
         }
         findings.add(
@@ -124,12 +124,12 @@ record ListenerOptions(KafkaSet brokers, OutsideServices outside, NodeFiles file
                 outside.ports(port)
                         .findFirst()
                         .orElse(brokers.settings().getOrDefault("listeners", brokers.container())),
-                "clients outside of Kubernetes use the listener " + name
+                "clients outside Kubernetes use the listener " + name
                         + (staying
-                                ? ", and the text with meta.properties lacks its addresses. Make it again with the command that import prints"
-                                        + " without it."
-                                : ", and not each broker has a Service of its own for them. Describe it with Listener.….access(…), see"
-                                        + " docs/listeners.md."));
+                                ? ", but its addresses are missing from the kafka-k8s.meta file."
+                                        + " Run import without -Dkafka-k8s.meta, and recreate the file with the command that it prints."
+                                : ", but not every broker has its own Service for this listener."
+                                        + " Describe the listener yourself, with access(…); see docs/listeners.md."));
         return Optional.empty();
     }
 
@@ -144,9 +144,8 @@ record ListenerOptions(KafkaSet brokers, OutsideServices outside, NodeFiles file
                 findings.add(
                         "listener:" + name,
                         brokers.settings().getOrDefault("listener.security.protocol.map", brokers.container()),
-                        "clients use TLS at the listener " + name
-                                + ", and certificates need a decision. Describe it with"
-                                + " Listener.scram or Listener.mutualTls, see docs/listeners.md.");
+                        "the listener " + name + " uses TLS, and import cannot choose certificates for you."
+                                + " Describe the listener yourself, with Listener.scram or Listener.mutualTls; see docs/listeners.md.");
                 yield Optional.empty();
             }
         };
@@ -156,7 +155,7 @@ record ListenerOptions(KafkaSet brokers, OutsideServices outside, NodeFiles file
     Optional<String> bootstrap(List<Expression<Listener>> described) {
         brokers.service()
                 .flatMap(name -> brokers.objects().find("Service", name))
-                .ifPresent(headless -> headless.otherwise(Outcome.OURS, "it has the same name"));
+                .ifPresent(headless -> headless.otherwise(Outcome.OURS, "the generated Service has the same name"));
         List<Integer> clients = described.stream()
                 .map(Expression::value)
                 .filter(listener -> !listener.isOutside())
@@ -178,21 +177,29 @@ record ListenerOptions(KafkaSet brokers, OutsideServices outside, NodeFiles file
                     findings.add(
                             "service:" + name,
                             service,
-                            "clients outside of Kubernetes start with this Service, and the new one is for those inside only. Give the others a"
-                                    + " listener with Access.…, see docs/listeners.md.");
+                            "clients outside Kubernetes bootstrap from this Service, but the new Service is reachable"
+                                    + " only from inside. For outside clients, add a listener with access(…); see docs/listeners.md.");
                 }
-                service.otherwise(Outcome.OURS, "it selects the new pods, too");
+                service.otherwise(Outcome.OURS, "the generated Service has the same name and selects the new pods");
                 bootstrap = Optional.of(name);
             } else if (!ports.isEmpty()) {
                 findings.add(
                         "service:" + name,
                         service,
-                        "clients that start with this Service no longer find a broker: the new one has only the ports of pods, "
-                                + clients
-                                + ". Add one to this Service, have clients use it, and get the objects again.");
+                        "clients that bootstrap from this Service would no longer find a broker. "
+                                + remedy(bootstrap, clients));
             }
         }
         return bootstrap;
+    }
+
+    /** What to do about a Service that does not become the bootstrap Service. */
+    private static String remedy(Optional<String> bootstrap, List<Integer> ports) {
+        return bootstrap
+                .map(kept -> "Only one bootstrap Service is taken over, so switch these clients to " + kept + ".")
+                .orElse(
+                        "The new Service exposes only the pods' own ports, " + ports
+                                + ". Add one of these ports to this Service, switch the clients to it, and export the objects again.");
     }
 
     /** Those that select the brokers. */

@@ -41,7 +41,7 @@ final class NodeOptions {
             case "NotIn" -> Expression.of(NodeLabels::notIn, label, values);
             case "Exists" -> Expression.of(NodeLabels::exists, label);
             case "DoesNotExist" -> Expression.of(NodeLabels::doesNotExist, label);
-            default -> throw new IllegalArgumentException("no description has the operator " + operator);
+            default -> throw new IllegalArgumentException("kafka-k8s does not support the operator " + operator);
         });
     }
 }

@@ -42,14 +42,17 @@ record PodOptions(KafkaSet set, String path, Choices choices) {
             spec.keep("serviceName");
         } else {
             spec.at("serviceName")
-                    .became(Outcome.OURS, "that Service is for clients, and pods get one for their names");
+                    .became(
+                            Outcome.OURS,
+                            "this Service is for clients, so the new pods get a separate headless Service");
         }
         Expression<G> pods = group.call(PodGroup::name, set.name()).callIfPresent(PodGroup::serviceName, set.service());
         pods = security(pods);
         set.pod().items("containers").stream()
                 .filter(container -> container != set.container())
                 .forEach(beside -> beside.became(
-                        Outcome.LEFT, "a container beside Kafka. Add it with additions(…), see docs/pods.md"));
+                        Outcome.LEFT,
+                        "a sidecar container. If you still need it, add it with additions(…); see docs/pods.md"));
         pods = resources(pods)
                 .callIfPresent(
                         PodGroup::priorityClass,
@@ -69,7 +72,7 @@ record PodOptions(KafkaSet set, String path, Choices choices) {
                         grace, path + ".shutdownGrace", text -> Duration.ofSeconds(Long.parseLong(text)))
                 .filter(given -> given.compareTo(ours) > 0);
         if (longer.isEmpty()) {
-            grace.became(Outcome.OURS, "new pods have at least as long");
+            grace.became(Outcome.OURS, "the new pods get at least as much time to shut down");
         }
         return pods.callIfPresent(PodGroup::shutdownGrace, longer);
     }
@@ -79,13 +82,13 @@ record PodOptions(KafkaSet set, String path, Choices choices) {
         Field ofPod = set.pod().at("securityContext");
         Field ofContainer = set.container().at("securityContext");
         Field user = ofContainer.at("runAsUser").isPresent() ? ofContainer.at("runAsUser") : ofPod.at("runAsUser");
-        ofPod.otherwise(Outcome.OURS, "pods run as a user without rights");
-        ofContainer.otherwise(Outcome.OURS, "pods run as a user without rights");
+        ofPod.otherwise(Outcome.OURS, "the new pods run as an unprivileged user");
+        ofContainer.otherwise(Outcome.OURS, "the new pods run as an unprivileged user");
         // That of Bitnami's images, which must be able to write the files again after a way back.
         boolean isOfImage = !user.isPresent() && set.distribution() == Distribution.BITNAMI;
         Optional<Long> id = isOfImage ? Optional.of(1001L) : choices.take(user, path + ".security", Long::valueOf);
         if (id.isEmpty() || id.get() == 0) {
-            user.otherwise(Outcome.OURS, "the kubelet gives the files to the group of the new pods");
+            user.otherwise(Outcome.OURS, "the kubelet assigns the existing files to the new pods' group");
             return pods;
         }
         long files = choices.take(ofPod.at("fsGroup"), path + ".security.fsGroup", Long::valueOf)
@@ -98,7 +101,7 @@ record PodOptions(KafkaSet set, String path, Choices choices) {
         Field memory = resources.at("limits", "memory").isPresent()
                 ? resources.at("limits", "memory")
                 : resources.at("requests", "memory");
-        resources.otherwise(Outcome.OURS, "requested memory is also the limit, and idle CPU may be used");
+        resources.otherwise(Outcome.OURS, "the memory request is also the limit, and CPU has no limit");
         Resources ours = pods.value().pods().resources();
         Size room = choices.take(memory, path + ".resources.memory", Size::of).orElse(ours.memory());
         Optional<Size> heap = heap(memory);
@@ -106,7 +109,7 @@ record PodOptions(KafkaSet set, String path, Choices choices) {
             Size least = Size.mebibytes(
                     Math.max(2 * heap.get().toMebibytes(), heap.get().toMebibytes() + BESIDE_HEAP));
             if (room.compareTo(least) < 0) {
-                memory.became(Outcome.OURS, "twice the heap, which stays as it is");
+                memory.became(Outcome.OURS, "raised to at least twice the heap size, which is unchanged");
                 room = least;
             }
         }
@@ -148,7 +151,9 @@ record PodOptions(KafkaSet set, String path, Choices choices) {
         Expression<Placement> placement = standardPlacement();
         Field affinity = set.pod().at("affinity");
         affinity.at("podAntiAffinity")
-                .became(Outcome.OURS, "brokers prefer nodes of their own; Placement.separate(…) demands them");
+                .became(
+                        Outcome.OURS,
+                        "brokers prefer separate nodes. To require separate nodes, use Placement.separate(…)");
         Field nodes = set.pod().at("nodeSelector");
         for (String label : new TreeSet<>(nodes.entries().keySet())) {
             Optional<String> value = choices.take(nodes.at(label), path + ".placement.onNodes[" + label + "]");

@@ -53,12 +53,14 @@ public final class RunningBrokers {
         Optional<KafkaSet> controllers =
                 sets.stream().filter(set -> !set.isBroker()).findFirst();
         if (brokers.isEmpty()) {
-            throw new ImportException("The input has controllers and no brokers. Get the StatefulSets of both.");
+            throw new ImportException(
+                    "The input contains controllers but no brokers. Export the StatefulSets of both.");
         }
         KafkaSet first = brokers.get(0);
         if (!first.isWithZooKeeper() && sets.stream().noneMatch(KafkaSet::isController)) {
             // They would become controllers themselves, without the metadata of any topic.
-            throw new ImportException("The input has brokers and no controllers. Get the StatefulSets of both.");
+            throw new ImportException(
+                    "The input contains brokers but no controllers. Export the StatefulSets of both.");
         }
         KafkaVersion version = Versions.of(first);
         Expression<KafkaCluster> cluster = Expression.of(KafkaCluster::named, first.instance())
@@ -104,7 +106,7 @@ public final class RunningBrokers {
                                 .callIfPresent(Networking::bootstrapService, bootstrap))
                 .call(KafkaCluster::imagePullSecrets, secrets)
                 .because(
-                        "Temporary: old and new pods talk to each other like this. See docs/takeover.md for the way to TLS.")
+                        "Temporary: lets old and new pods connect to each other. To move to TLS, see docs/takeover.md.")
                 .change(
                         KafkaCluster::security,
                         "s",
@@ -120,8 +122,8 @@ public final class RunningBrokers {
                 .distinct()
                 .toList();
         if (ids.size() > 1) {
-            findings.error(
-                    "The pods have data of several clusters: " + String.join(", ", ids) + ". Import each by itself.");
+            findings.error("The pods hold data from different Kafka clusters: " + String.join(", ", ids)
+                    + ". Import each cluster separately.");
         }
         return ids.get(0);
     }
@@ -145,7 +147,8 @@ public final class RunningBrokers {
                 new PodOptions(set, "coordination", choices).of(Expression.of(KRaft::dedicated, set.replicas()));
         List<Integer> ids = ids(set);
         if (!isInRow(ids)) {
-            findings.error("The ids of the controllers, " + ids + ", are not in a row, which no description can say.");
+            findings.error("The controllers have the node IDs " + ids
+                    + ", but kafka-k8s supports only consecutive IDs for dedicated controllers.");
         }
         controllers = controllers.call(KRaft.Dedicated::firstNodeId, ids.get(0));
         controllers = dynamic ? controllers.call(KRaft.Dedicated::dynamicQuorum) : controllers;

@@ -49,9 +49,9 @@ record SettingOptions(KafkaVersion version, Choices choices, Findings findings) 
     /** Comments for people, by key or by key and value. */
     private static final Map<String, String> REASONS = Map.of(
             RenderedKeys.PROTOCOL_VERSION,
-            "Until all brokers are new, and nobody wants to go back: then remove it.",
+            "Remove this once all brokers are replaced and you no longer need to roll back.",
             MIN_INSYNC + "=1",
-            "As before: topics with two replicas take records while one of them is away.");
+            "As before, topics with two replicas accept writes while one replica is down.");
 
     /** Those of the brokers, which all pools have as well. */
     SortedMap<String, String> ofBrokers(KafkaSet set) {
@@ -79,27 +79,29 @@ record SettingOptions(KafkaVersion version, Choices choices, Findings findings) 
             Field field = setting.getValue();
             String value = set.expanded(KafkaSettings.value(field));
             if (DERIVED.matcher(key).matches()) {
-                field.otherwise(Outcome.OURS, "follows from the description");
+                field.otherwise(Outcome.OURS, "derived from the description");
             } else if (REPLICATION.matcher(key).matches()) {
-                field.became(Outcome.OURS, "topics that exist keep their replicas");
+                field.became(Outcome.OURS, "existing topics keep their replication factor");
             } else if (value.isEmpty() && field.at("valueFrom").isPresent()) {
                 findings.add(
                         "setting:" + key,
                         field,
-                        "the value is elsewhere, in a Secret or in a ConfigMap that the input lacks. Add the ConfigMap, or set it yourself.");
+                        "the value comes from a Secret, or from a ConfigMap that is missing from the input."
+                                + " Add the ConfigMap to the input, or add the setting to the description yourself.");
             } else if (key.equals("metric.reporters") && value.equals(OF_CONFLUENT)) {
                 field.became(
-                        Outcome.LEFT, "its chart has it by default, and the image of the new pods has no such class");
+                        Outcome.LEFT,
+                        "Confluent's chart sets this reporter by default, but the new image does not contain its class");
             } else if (FOREIGN.matcher(value).matches()) {
                 findings.add(
                         "setting:" + key,
                         field,
-                        "the image of the new pods has no such class. Add it with an image of your own, and its settings with"
-                                + " plugin(key, value).");
+                        "the new image does not contain this class. Use a custom image that contains it, and add"
+                                + " its settings with plugin(key, value).");
             } else if (isDefault(key, value)) {
-                field.became(Outcome.KEPT, "Kafka's own value");
+                field.became(Outcome.KEPT, "same as Kafka's default");
             } else if (value.equals(inherited.get(key))) {
-                field.became(Outcome.KEPT, "a setting of all brokers");
+                field.became(Outcome.KEPT, "already set for all brokers");
             } else {
                 setting(choices, field, path, key, value).ifPresent(said -> settings.put(key, said));
                 choices.reason(field).ifPresent(reason -> leave(key, field, reason));

@@ -8,8 +8,8 @@ import java.util.regex.Pattern;
 
 /** Files, scripts and sources of variables that may have settings which the input does not show. */
 final class SettingSources {
-    private static final String MISSING =
-            "the input lacks this ConfigMap, which may have settings of Kafka. Add it to the input, or set them yourself.";
+    private static final String MISSING = "this ConfigMap is missing from the input and may contain Kafka settings."
+            + " Add the ConfigMap to the input, or add its settings to the description yourself.";
 
     /** How scripts of Bitnami's charts set it. */
     private static final Pattern RACK = Pattern.compile("export (KAFKA_CFG_)?BROKER_RACK=");
@@ -21,11 +21,11 @@ final class SettingSources {
         set.pod().items("volumes").stream()
                 .filter(volume -> volume.name().equals("kafka-secret-config")
                         && volume.at("secret").isPresent())
-                .forEach(
-                        volume -> findings.add(
-                                "settings:" + volume.text("secret", "secretName"),
-                                volume,
-                                "it has settings of Kafka, which nobody sees here. Set them yourself, see docs/configuration.md."));
+                .forEach(volume -> findings.add(
+                        "settings:" + volume.text("secret", "secretName"),
+                        volume,
+                        "this Secret contains Kafka settings, and import does not read Secrets."
+                                + " Add the settings to the description yourself; see docs/configuration.md."));
         set.configMaps()
                 .filter(mounted ->
                         set.objects().find("ConfigMap", mounted.name()).isEmpty())
@@ -36,22 +36,26 @@ final class SettingSources {
                 .ifPresent(script -> findings.add(
                         "setting:broker.rack",
                         script,
-                        "brokers find out where they are when they start, and new ones have no rack. Describe it with rack(…), see"
-                                + " docs/scheduling.md."));
+                        "this script sets broker.rack at startup, but the new brokers would have no rack."
+                                + " Add rack(…) to the description; see docs/scheduling.md."));
         for (Field source : set.container().items("envFrom")) {
             String secret = source.text("secretRef", "name");
             String configMap = source.text("configMapRef", "name");
             if (!KafkaSettings.areVariables(set)) {
-                source.became(Outcome.LEFT, "variables that are no settings. Add them with envFromSecret(…) or env(…)");
+                source.became(
+                        Outcome.LEFT,
+                        "these environment variables are not Kafka settings."
+                                + " If you still need them, use envFromSecret(…) or env(…)");
             } else if (!secret.isEmpty()) {
                 findings.add(
                         "variables:" + secret,
                         source,
-                        "it may have settings of Kafka, and an import reads no Secrets. Set them yourself, see docs/configuration.md.");
+                        "this Secret may contain Kafka settings, and import does not read Secrets."
+                                + " Add any such settings to the description yourself; see docs/configuration.md.");
             } else if (set.objects().find("ConfigMap", configMap).isEmpty()) {
                 findings.add("variables:" + configMap, source, MISSING);
             } else {
-                source.became(Outcome.OURS, "its settings are those of the ConfigMap");
+                source.became(Outcome.OURS, "import read the settings from this ConfigMap");
             }
         }
     }

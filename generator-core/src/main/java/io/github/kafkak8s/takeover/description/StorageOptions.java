@@ -24,20 +24,23 @@ final class StorageOptions {
         String first = set.logDirs().get(0);
         String metadata = set.setting("metadata.log.dir").orElse(first);
         if (!metadata.equals(first)) {
-            findings.error(
-                    set.name() + " keeps the metadata log in " + metadata
-                            + ", and no description says that of old volumes. Without it,"
-                            + " Kafka puts all partitions aside. Copy the records to a new cluster instead, see docs/takeover.md.");
+            findings.error(set.name() + " keeps the metadata log in " + metadata
+                    + ", a separate directory that kafka-k8s cannot take over."
+                    + " Without this log, your topics would be out of reach."
+                    + " Copy the records to a new cluster instead; see docs/takeover.md.");
         }
         if (places.stream().anyMatch(place -> place.mount().at("subPathExpr").isPresent())) {
-            findings.error(set.name()
-                    + " has its records in another folder for each pod (subPathExpr), which no description says.");
+            findings.error(
+                    set.name()
+                            + " stores its records in a different folder for each pod (subPathExpr), which kafka-k8s does not support.");
         }
         List<Place> without =
                 places.stream().filter(place -> place.claim().isEmpty()).toList();
         if (!without.isEmpty() && without.size() < places.size()) {
-            findings.error(set.name() + " has only some of its records on claims: " + String.join(", ", set.logDirs())
-                    + ". First move the others there, with kafka-reassign-partitions and its log_dirs.");
+            findings.error(
+                    set.name() + " has only some of its log directories on volume claims: "
+                            + String.join(", ", set.logDirs())
+                            + ". First move all replicas to the directories on claims, using kafka-reassign-partitions with log_dirs.");
         }
         if (!without.isEmpty()) {
             findings.add(
@@ -45,13 +48,14 @@ final class StorageOptions {
                     claims.isPresent() ? claims : set.container().at("volumeMounts"),
                     "the records in " + String.join(", ", set.logDirs())
                             + " are " + without.get(0).instead()
-                            + ". Copy them to a new cluster instead, see docs/takeover.md.");
+                            + ". Copy the records to a new cluster instead; see docs/takeover.md.");
             return List.of();
         }
         if (places.stream().map(Place::folder).distinct().count() > 1) {
-            findings.error(set.name() + " has its records in folders of different names: "
-                    + String.join(", ", set.logDirs()) + ". One logFolder must be for all volumes:"
-                    + " first move all records to one of them, with kafka-reassign-partitions and its log_dirs.");
+            findings.error(set.name() + " stores its records in folders with different names: "
+                    + String.join(", ", set.logDirs())
+                    + ". All volumes must use the same logFolder. First move all replicas to one of these folders,"
+                    + " using kafka-reassign-partitions with log_dirs.");
         }
         return places;
     }
@@ -68,7 +72,7 @@ final class StorageOptions {
                 continue;
             }
             template.keep("metadata", "name");
-            template.otherwise(Outcome.OURS, "claims that exist stay as they are");
+            template.otherwise(Outcome.OURS, "existing claims stay unchanged");
             Expression<Claim> claim = Expression.of(Storage::claim, size(set, template, name))
                     .callIfPresent(
                             Claim::storageClass,

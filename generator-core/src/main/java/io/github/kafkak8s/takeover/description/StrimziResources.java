@@ -27,7 +27,8 @@ import java.util.stream.Stream;
 /** A {@code Kafka} of Strimzi, with its pools and topics. */
 record StrimziResources(KubernetesObjects objects, ResourceFields fields, Findings findings) {
     private static final String DECISION =
-            "clients use TLS, log in or come from outside, which needs a decision. See docs/listeners.md.";
+            "import does not convert listeners with TLS, authentication or access from outside Kubernetes."
+                    + " Describe this listener yourself; see docs/listeners.md.";
 
     private static final Set<String> OF_OLDER = Set.of(RenderedKeys.PROTOCOL_VERSION, "log.message.format.version");
 
@@ -116,7 +117,7 @@ record StrimziResources(KubernetesObjects objects, ResourceFields fields, Findin
                 listener.keep();
                 peers.became(
                         Outcome.OURS,
-                        "pods of the namespace may connect. Name others with peers(…), see docs/listeners.md");
+                        "pods in the same namespace can connect. To allow other clients, use peers(…); see docs/listeners.md");
             } else {
                 findings.add("listener:" + name, listener, DECISION);
             }
@@ -129,7 +130,7 @@ record StrimziResources(KubernetesObjects objects, ResourceFields fields, Findin
         SortedMap<String, String> settings = new TreeMap<>();
         config.entries().forEach((key, value) -> {
             if (OF_OLDER.contains(key)) {
-                value.became(Outcome.OURS, "a new cluster has no older brokers");
+                value.became(Outcome.OURS, "a new cluster has no older brokers to stay compatible with");
             } else {
                 fields.setting(settings, value, key);
             }
@@ -148,8 +149,8 @@ record StrimziResources(KubernetesObjects objects, ResourceFields fields, Findin
     }
 
     private Expression<? extends Volume> volume(Field volume, String path) {
-        volume.at("id").became(Outcome.OURS, "volumes are counted");
-        volume.at("deleteClaim").became(Outcome.OURS, "claims are kept");
+        volume.at("id").became(Outcome.OURS, "volumes are numbered in order");
+        volume.at("deleteClaim").became(Outcome.OURS, "claims are always kept");
         volume.at("kraftMetadata").became(Outcome.OURS, "the metadata log is on the first volume");
         if (volume.keep("type").text().equals("ephemeral")) {
             return Expression.of(Storage::emptyDir);

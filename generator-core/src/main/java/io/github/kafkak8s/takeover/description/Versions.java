@@ -20,19 +20,21 @@ final class Versions {
     static KafkaVersion of(KafkaSet set) {
         Field image = set.container().at("image");
         ImageVersion running = set.version()
-                .orElseThrow(() -> new ImportException(image + ": the tag says no version of Kafka, such as 3.5.1."
-                        + " Write the one that runs behind it, which kafka-topics --version prints in a pod."));
-        image.became(Outcome.OURS, "the project's own image");
+                .orElseThrow(
+                        () -> new ImportException(
+                                image + ": the tag does not contain a Kafka version, such as 3.5.1."
+                                        + " Run kafka-topics --version in a pod, and use that version as the tag in the input."));
+        image.became(Outcome.OURS, "the new pods use the official Apache Kafka image");
         if (!set.isWithZooKeeper() && running.isBefore(3, 3)) {
             throw new ImportException(
-                    image + ": before 3.3, no cluster without ZooKeeper was ready for production, and none"
-                            + " can be upgraded. Make a new one, see docs/takeover.md.");
+                    image + ": KRaft clusters older than Kafka 3.3 were not production-ready and cannot be upgraded."
+                            + " Create a new cluster instead; see docs/takeover.md.");
         }
         KafkaVersion version = ALL.stream()
                 .filter(one -> running.isBefore(one.major(), one.minor() + 1))
                 .findFirst()
                 .orElseThrow(() -> new ImportException(
-                        image + ": is newer than Kafka " + NEWEST + ", the last that is known here."));
+                        image + ": is newer than Kafka " + NEWEST + ", the newest version that kafka-k8s supports."));
         return running.line().equals(version.line()) && running.patch() > version.patch()
                 ? new KafkaVersion(running.major(), running.minor(), running.patch())
                 : version;
@@ -46,7 +48,9 @@ final class Versions {
         try {
             return KafkaVersion.of(version.keep().text());
         } catch (IllegalArgumentException e) {
-            version.became(Outcome.OURS, "the oldest that is known here; the new cluster has no old data");
+            version.became(
+                    Outcome.OURS,
+                    "the new cluster starts empty, with the oldest Kafka version that kafka-k8s supports");
             return ALL.get(0);
         }
     }

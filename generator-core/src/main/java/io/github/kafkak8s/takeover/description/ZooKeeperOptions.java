@@ -23,8 +23,9 @@ final class ZooKeeperOptions {
                 .ifPresent(field -> findings.add(
                         "zookeeper:security",
                         field,
-                        "brokers log in to ZooKeeper or use TLS there, and new ones do neither. Have ZooKeeper let others in first,"
-                                + " with all rights on its nodes, or move to KRaft before."));
+                        "the old brokers connect to ZooKeeper with authentication or TLS, but the new brokers use"
+                                + " neither. Before the takeover, either give unauthenticated plaintext clients full access"
+                                + " to the znodes, or migrate to KRaft."));
         return external(set.setting("zookeeper.connect").orElseThrow());
     }
 

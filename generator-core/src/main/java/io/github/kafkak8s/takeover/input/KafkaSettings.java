@@ -28,7 +28,7 @@ public final class KafkaSettings {
     private static final Set<String> UNTIL_2 = Set.of("advertised.host.name", "advertised.port", "host.name", "port");
 
     private static final String WITHOUT_EFFECT =
-            "had no effect: images of Bitnami read no such variable beside server.properties";
+            "it had no effect, because Bitnami images ignore this environment variable when you provide server.properties";
 
     private KafkaSettings() {}
 

@@ -42,7 +42,7 @@ public record KubernetesObjects(List<Field> all) {
                 add(document, all);
             }
         } catch (IllegalArgumentException e) {
-            throw new ImportException("The input " + e.getMessage() + ". Use what kubectl get … -o yaml prints.");
+            throw new ImportException("The input " + e.getMessage() + ". Use the output of kubectl get … -o yaml.");
         }
         return new KubernetesObjects(all);
     }
@@ -54,22 +54,23 @@ public record KubernetesObjects(List<Field> all) {
             return;
         }
         if (kind.equals("Secret")) {
-            throw new ImportException("The input has a Secret, at line " + object.line()
-                    + ". None is needed, so delete the file, and get statefulset,service,configmap,pvc only.");
+            throw new ImportException(
+                    "The input contains a Secret at line " + object.line()
+                            + ", and import needs no Secrets. Delete the file, and export only statefulset,service,configmap,pvc.");
         }
         if (kind.isEmpty()) {
-            throw new ImportException("The input has something at line " + object.line()
-                    + " that is no object of Kubernetes. Instead of values of a chart, use what kubectl get"
-                    + " statefulset,service,configmap,pvc -o yaml prints.");
+            throw new ImportException("The YAML at line " + object.line()
+                    + " of the input is not a Kubernetes object. import cannot read chart values."
+                    + " Use the output of kubectl get statefulset,service,configmap,pvc -o yaml.");
         }
         String name = object.at("metadata").at("name").text();
         if (!NAME.matcher(name).matches() || !kind.matches("[A-Za-z]+")) {
-            throw new ImportException("The input has an object at line " + object.line()
-                    + " whose kind or name Kubernetes would refuse. Use what kubectl get … -o yaml prints.");
+            throw new ImportException("The object at line " + object.line()
+                    + " of the input has an invalid kind or name. Use the output of kubectl get … -o yaml.");
         }
         Field field = Field.of(kind + " " + name, object);
-        NOTES.forEach(note -> field.at("metadata", note).became(Outcome.OURS, "Kubernetes writes it"));
-        field.at("status").became(Outcome.OURS, "Kubernetes writes it");
+        NOTES.forEach(note -> field.at("metadata", note).became(Outcome.OURS, "Kubernetes sets this field"));
+        field.at("status").became(Outcome.OURS, "Kubernetes sets this field");
         all.add(field);
     }
 

@@ -25,8 +25,7 @@ public record NodeFiles(Map<String, Map<String, String>> byPod) {
      */
     public static NodeFiles of(String text) {
         if (text.length() > MOST_CHARACTERS) {
-            throw new ImportException(
-                    "The text with meta.properties has more than " + MOST_CHARACTERS + " characters.");
+            throw new ImportException("The kafka-k8s.meta file is longer than " + MOST_CHARACTERS + " characters.");
         }
         Map<String, Map<String, String>> byPod = new LinkedHashMap<>();
         Map<String, String> file = new TreeMap<>();
@@ -39,14 +38,14 @@ public record NodeFiles(Map<String, Map<String, String>> byPod) {
             }
             if (!entry.matches() || (byPod.isEmpty() && !entry.group(1).equals("pod"))) {
                 throw new ImportException(
-                        "Line " + number + " of the text with meta.properties is no line of such a file, or has no line"
-                                + " \"pod=NAME\" before it. Make it with the command that import prints without it.");
+                        "Line " + number
+                                + " of the kafka-k8s.meta file is not a meta.properties entry, or no \"pod=NAME\" line precedes"
+                                + " it. Run import without -Dkafka-k8s.meta, and recreate the file with the command that it prints.");
             }
             if (entry.group(1).equals("pod")) {
                 file = new TreeMap<>();
                 if (byPod.put(entry.group(2), file) != null) {
-                    throw new ImportException(
-                            "The text with meta.properties has the pod " + entry.group(2) + " twice.");
+                    throw new ImportException("The kafka-k8s.meta file lists the pod " + entry.group(2) + " twice.");
                 }
             } else {
                 file.put(entry.group(1), entry.group(2));

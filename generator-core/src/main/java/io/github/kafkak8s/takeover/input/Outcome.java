@@ -5,7 +5,7 @@ public enum Outcome {
     /** The description says the same. */
     KEPT("kept"),
     /** The generator has something of its own for it. */
-    OURS("ours instead"),
+    OURS("handled automatically"),
     /** Nothing takes its place. */
     LEFT("not carried over");
 

@@ -42,10 +42,10 @@ public record Place(Optional<Field> claim, Field mount, String folder, String in
                 .findFirst()
                 .orElse("emptyDir");
         return covered || kind.equals("emptyDir")
-                ? "on no claim, and go with their pods"
+                ? "not on a volume claim, so they are lost when the pods are replaced"
                 : kind.equals("persistentVolumeClaim")
-                        ? "on one claim for several pods, which no description says"
-                        : "on a volume of the kind " + kind + ", which no description takes over";
+                        ? "on a volume claim that several pods share, which kafka-k8s does not support"
+                        : "on a volume of type " + kind + ", which kafka-k8s cannot take over";
     }
 
     /** The name of the claim template, or of the claim. */

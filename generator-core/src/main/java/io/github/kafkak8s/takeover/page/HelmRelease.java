@@ -9,7 +9,7 @@ record HelmRelease(Installation installation) implements Delivery {
     @Override
     public String check() {
         return """
-                Have Helm try the new chart, and note the revision to go back to:
+                Test the new chart with a dry run, and save the current Helm revision for a rollback:
 
                 ```sh
                 %1$s --dry-run >/dev/null
@@ -29,7 +29,9 @@ record HelmRelease(Installation installation) implements Delivery {
 
     @Override
     public String note() {
-        return "The first one keeps what the old chart has beside the pods, such as their Secrets. Do not add `--wait`, `--atomic` or `--rollback-on-failure`. `--history-max 0` keeps the revision to go back to. ";
+        return "The first command stops Helm from deleting the old chart's other objects, such as Secrets."
+                + " `--history-max 0` keeps the revision that a rollback needs."
+                + " Do not add `--wait`, `--atomic` or `--rollback-on-failure` to `helm upgrade`.\n\n";
     }
 
     @Override
@@ -47,12 +49,15 @@ record HelmRelease(Installation installation) implements Delivery {
 
     @Override
     public String noteOnBack() {
-        return " Helm's first try fails at what it kept beside the pods, hence the second one.";
+        return "\n\nExpect the first `helm rollback` to fail on the objects that step 2 kept, such as Secrets."
+                + " The command therefore runs twice.";
     }
 
     @Override
     public String afterwards() {
-        return "- What only the old chart had, such as Secrets, is still there and belongs to no release. Delete what nobody uses.\n";
+        return "- Objects that only the old chart contained, such as Secrets, still exist but no longer"
+                + " belong to a Helm release. Delete those that are no longer used."
+                + " Keep every Secret that the description refers to.\n";
     }
 
     private String upgrade() {

@@ -9,7 +9,7 @@ record Manifests(Installation installation) implements Delivery {
     @Override
     public String check() {
         return """
-                See that the new manifests are there, and that Kubernetes knows all of their fields:
+                Check that the new manifests exist and that Kubernetes recognizes all of their fields:
 
                 ```sh
                 kubectl apply --dry-run=client -k %s/manifests >/dev/null
@@ -33,12 +33,13 @@ record Manifests(Installation installation) implements Delivery {
         Field release = installation.sets().get(0).object().at("metadata", "annotations", "meta.helm.sh/release-name");
         String name = Shell.word(release.text().replace('`', '\''));
         String namespace = installation.namespace();
-        return "- Nothing may manage the old objects any more: remove them from your repository"
+        return "- Remove the old objects from your repository, so that no tool manages them any more"
                 + (release.isPresent()
-                        ? ". They belong to the release `" + name
-                                + "` of Helm, which has more than Kafka: turn Kafka off there only after `helm get manifest "
+                        ? ".\n- The old objects belong to the Helm release `" + name
+                                + "`, which contains more than Kafka. Never uninstall this release."
+                                + " Before you disable Kafka in it, run `helm get manifest "
                                 + name + namespace + " | kubectl annotate" + namespace
-                                + " --overwrite -f - helm.sh/resource-policy=keep`, and never uninstall it.\n"
+                                + " --overwrite -f - helm.sh/resource-policy=keep`.\n"
                         : ".\n");
     }
 }

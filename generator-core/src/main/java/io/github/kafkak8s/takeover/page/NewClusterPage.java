@@ -25,7 +25,8 @@ public final class NewClusterPage {
         String start = """
                 # A new cluster: %1$s
 
-                `mvn kafka-k8s:import` read a custom resource. Its operator would undo changes of its pods, so this describes a cluster beside them:
+                `mvn kafka-k8s:import` read a custom resource. Its pods cannot be taken over, because the operator would undo any change to them. The
+                description therefore defines a new cluster next to the old one. Create the new cluster:
 
                 ```sh
                 mvn kafka-k8s:generate
@@ -41,8 +42,9 @@ public final class NewClusterPage {
 
                 ## Copy the records
 
-                Kafka's MirrorMaker 2 copies topics and the offsets of consumer groups while clients go on. Save this as `mirror.properties`, with the login of a
-                listener if it has one, and run it where both clusters can be reached: `connect-mirror-maker.sh mirror.properties`.
+                Kafka's MirrorMaker 2 copies topics and consumer group offsets while clients keep using the old cluster. Save the following as
+                `mirror.properties`. If a listener requires authentication, add the credentials. Then run `connect-mirror-maker.sh mirror.properties` on
+                a host that can reach both clusters.
 
                 ```properties
                 clusters=old,new
@@ -54,8 +56,13 @@ public final class NewClusterPage {
                 replication.policy.class=org.apache.kafka.connect.mirror.IdentityReplicationPolicy
                 %3$s```
 
-                When it has caught up, stop the producers, wait until nothing is left to copy, and start all clients with the new address. Offsets differ between
-                the clusters, and consumers may read some records twice.
+                When MirrorMaker has caught up, switch the clients:
+
+                1. Stop the producers.
+                2. Wait until MirrorMaker has copied the remaining records.
+                3. Restart all clients with the address of the new cluster.
+
+                Offsets differ between the clusters, so consumers may read some records twice.
                 """.formatted(
                                 old,
                                 Names.bootstrapServers(

@@ -11,30 +11,41 @@ import java.util.stream.Collectors;
 
 /** What became of every field of the input. */
 public final class OutcomeTable {
+    private static final String INTRODUCTION = """
+
+            ## Outcome of each field
+
+            The tables list the fields of the input file by line number. Each field has one of three outcomes:
+
+            - **%s**: the new cluster uses the same value.
+            - **%s**: kafka-k8s or Kubernetes chooses the value, which may differ from the old one.
+            - **%s**: the field no longer applies, and nothing replaces it. Check whether you still need it.
+            """.formatted(Outcome.KEPT, Outcome.OURS, Outcome.LEFT);
+
     /** What every pod of ours has in a way of its own, or what Kubernetes has anyway. */
     private static final List<Map.Entry<Pattern, String>> OURS = List.of(
-            why("(apiVersion|kind|metadata(\\..*)?)", "objects have the generator's labels"),
+            why("(apiVersion|kind|metadata(\\..*)?)", "kafka-k8s writes its own labels and other metadata"),
             why(
                     "spec\\.(selector|podManagementPolicy|updateStrategy|revisionHistoryLimit|minReadySeconds|ordinals).*",
-                    "one pod after the other, each when its replicas are in sync"),
-            why("spec\\.persistentVolumeClaimRetentionPolicy.*", "claims are kept"),
-            why("spec\\.template\\.metadata.*", "pods have the generator's labels"),
+                    "the new StatefulSet restarts one pod at a time and waits until its replicas are in sync"),
+            why("spec\\.persistentVolumeClaimRetentionPolicy.*", "claims are always kept"),
+            why("spec\\.template\\.metadata.*", "kafka-k8s writes its own pod labels and annotations"),
             why(
                     "spec\\.template\\.spec\\.(containers\\[[^]]*]\\.)?(command|args|lifecycle|(liveness|readiness|startup)Probe|terminationMessage.*"
                             + "|imagePullPolicy|ports|volumeMounts|name)(\\[.*|\\..*)?",
-                    "pods have the generator's scripts and files"),
+                    "the new pods use the scripts and files that kafka-k8s generates"),
             why(
                     "spec\\.template\\.spec\\.containers\\[[^]]*]\\.env(\\[(?!KAFKA_(OPTS|JVM|LOG4J))(KAFKA|BITNAMI|CONFLUENT|JMX|(MY_)?(POD|NAMESPACE|HOST)|ALLOW|LOG_DIR).*)?",
-                    "pods have the generator's scripts and files"),
+                    "the new pods use the scripts and files that kafka-k8s generates"),
             why(
                     "spec\\.template\\.spec\\.(initContainers\\[(kafka-init|prepare-config|volume-permissions|auto-discovery|init-config)]|volumes|affinity\\.pod.*|topologySpreadConstraints|terminationGracePeriodSeconds|dnsPolicy"
                             + "|restartPolicy|schedulerName|serviceAccount.*|automountServiceAccountToken|enableServiceLinks|hostIPC|hostPID)(\\[.*|\\..*)?",
-                    "the generator has its own"),
+                    "kafka-k8s uses its own value"),
             why(
                     "spec\\.(clusterIP|clusterIPs|ports|type|sessionAffinity|ipFamil.*|internalTrafficPolicy|publishNotReadyAddresses"
                             + "|accessModes|volumeMode|volumeName|resources|storageClassName)(\\[.*|\\..*)?",
-                    "stays, or the generator has its own"),
-            why("data.*", "a file of the installation before"));
+                    "either unchanged or set by kafka-k8s"),
+            why("data.*", "only the old pods use this data"));
 
     private OutcomeTable() {}
 
@@ -49,26 +60,25 @@ public final class OutcomeTable {
      */
     public static String of(KubernetesObjects objects, List<Field> own) {
         String rows = own.stream()
-                .map(object ->
-                        "\n### " + code(object.path()) + "\n\n| Line | Field | What became of it |\n|---|---|---|\n"
-                                + object.decided().stream()
-                                        .sorted(Comparator.comparing(Field::line))
-                                        .map(part -> row(object, part))
-                                        .collect(Collectors.joining()))
+                .map(object -> "\n### " + code(object.path()) + "\n\n| Line | Field | Outcome |\n|---|---|---|\n"
+                        + object.decided().stream()
+                                .sorted(Comparator.comparing(Field::line))
+                                .map(part -> row(object, part))
+                                .collect(Collectors.joining()))
                 .collect(Collectors.joining());
         List<Field> others = objects.all().stream()
                 .filter(object -> own.stream().noneMatch(one -> one == object))
                 .toList();
         String rest = others.isEmpty()
                 ? ""
-                : "\nThe input has more, which is no part of it: "
+                : "\nThese objects in the input do not belong to this installation: "
                         + others.stream().map(object -> code(object.path())).collect(Collectors.joining(", ")) + ".\n";
-        return "\n## What became of each field\n" + rows + rest;
+        return INTRODUCTION + rows + rest;
     }
 
     private static String row(Field object, Field part) {
         String path = part == object
-                ? "all of it"
+                ? "(whole object)"
                 : part.path().substring(object.path().length() + 1);
         Outcome outcome = part.outcome().orElse(Outcome.LEFT);
         String reason = part.reason();
@@ -82,8 +92,8 @@ public final class OutcomeTable {
         }
         if (outcome == Outcome.LEFT && reason.isEmpty() && path.startsWith("spec.template.")) {
             reason = path.matches(".*env\\[KAFKA_(OPTS|JVM|LOG4J).*")
-                    ? "an option of the JVM or its logging. Add what you still need, see docs/configuration.md"
-                    : "add it if you still need it, see docs/pods.md and docs/decorations.md";
+                    ? "JVM or logging options. To add those that you still need, see docs/configuration.md"
+                    : "if you still need this field, see docs/pods.md and docs/decorations.md";
         }
         return "| " + part.line() + " | " + code(path) + " | " + outcome
                 + (reason.isEmpty() ? "" : ": " + plain(reason)) + " |\n";

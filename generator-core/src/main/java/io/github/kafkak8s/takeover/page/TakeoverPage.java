@@ -39,13 +39,13 @@ public final class TakeoverPage {
         PodSet brokers = Layout.of(cluster).brokers();
         Resources resources = brokers.group().pods().resources();
         return """
-                What will be different:
+                The takeover changes the following:
 
-                - Kafka %s in the image `%s`, instead of `%s`.
-                - Each broker requests %s of CPU and %s of memory, which is also its limit.
-                - NetworkPolicies: everyone may connect to the listeners for clients, as before, and only the cluster's own pods to others. But those of
-                  the old installation still apply until you delete them.
-                - What the table below says is not carried over.
+                - The brokers will run Kafka %s from the image `%s` instead of `%s`.
+                - Each broker will request %s CPU and %s of memory. The memory request is also the limit.
+                - New NetworkPolicies allow anyone to connect to the client listeners, as before, and restrict all other listeners to the cluster's own pods.
+                  Any old NetworkPolicies still apply until you delete them.
+                - Fields marked "not carried over" in the [tables below](#outcome-of-each-field) will no longer apply.
                 """.formatted(
                         cluster.version(),
                         brokers.image().reference(),
@@ -58,27 +58,31 @@ public final class TakeoverPage {
         return """
                 # Taking over %1$s
 
-                `mvn kafka-k8s:import` wrote this for the pods that run now. New pods take their place one after the other, with the same claims, names
-                and ids, while clients go on. Nothing here deletes a record, and the way back is below. Run all commands in the folder of your project.
+                `mvn kafka-k8s:import` wrote this page for the pods that were running at the time. New pods replace the old ones, one at a time, while
+                clients keep working. Each new pod keeps the name, node ID and PersistentVolumeClaims of the pod that it replaces.
+
+                No command on this page deletes records, and you can [roll back](#3-roll-back-if-needed). Run all commands in your project folder.
 
                 %8$s
-                ## 1. Before
+                ## 1. Prepare
 
-                Render the description, and commit what you see:
+                Generate the manifests and the chart, then review and commit them:
 
                 ```sh
                 mvn kafka-k8s:generate
                 ```
 
-                This prints two lists of partitions. If there is one in the first, `under-replicated`, wait until it is empty: all replicas must be in sync.
-                Those in the second, `at-min-isr`, stand still for as long as one of their brokers restarts, since they have only one replica, or as many as
-                `min.insync.replicas` asks for. If clients cannot wait for a minute, first give these topics another replica.
+                Check that the partitions can tolerate a broker restart. The next command lists those that need attention:
+
+                - `under-replicated`: these partitions have replicas that are out of sync. Do not continue until this list is empty.
+                - `at-min-isr` (Kafka 2.4 or newer): these partitions have only one replica, or only as many as `min.insync.replicas` requires. They are
+                  unavailable while one of their brokers restarts. If their clients cannot wait for a minute, add a replica to these topics before you continue.
 
                 ```sh
                 %2$s
                 ```
 
-                Keep the volumes, even if somebody deletes their claims, and have GitOps tools leave the claims alone:
+                Protect the data. These commands retain the volumes even if their claims are deleted, and stop Argo CD and Flux from deleting the claims:
 
                 ```sh
                 for claim in %3$s; do
@@ -118,19 +122,23 @@ public final class TakeoverPage {
 
                 ## 2. Take over
 
-                Paste all commands at once: between them, Services lead nowhere. %1$sThe StatefulSet lets go of its pods, which run on. Then new pods
-                replace them, from the last to the first, each when the one before is in sync.
+                If Argo CD, Flux or a similar tool manages the old installation, suspend it first, or it will undo the takeover. For example, run
+                `flux suspend helmrelease`, or turn off automatic sync. Do not let the tool prune anything.
 
-                Argo CD, Flux and the like would undo this: first have them let go of the old installation, without pruning (`flux suspend helmrelease`,
-                or no automatic sync).
+                The commands below delete each old StatefulSet but leave its pods running. New pods then replace the old ones, starting with the
+                highest number. Each pod is replaced only after the previous one is back in sync.
+
+                %1$s**Paste all commands at once.** If you pause between them, the Services have no endpoints in the meantime.
 
                 ```sh
                 %2$s%3$s%4$s%5$s```
 
-                A pod takes a minute or two, or as long as its replicas need to catch up; `kubectl get pods%6$s` shows how far it is. Clients notice what they
-                notice when a broker restarts: a pause of some seconds, and warnings in their logs.
+                Each pod takes a minute or two, or longer if its replicas need to catch up. To see the progress, run `kubectl get pods%6$s` in another
+                terminal. Clients see an ordinary broker restart: a pause of a few seconds, and warnings in their logs. When the last command returns
+                successfully, the takeover is complete. Skip to step 4.
 
-                If a command fails, or the first new pod does not get ready, nothing else happens: read its log, and go back. You can go back at any time.
+                If the first new pod does not become ready, the other pods are not replaced. Stop the waiting commands with Ctrl+C, read the pod's log, and
+                roll back (step 3). If a command fails, roll back in the same way.
                 """.formatted(
                         delivery.note(),
                         delivery.keep() + pods.letGo(),
@@ -143,16 +151,19 @@ public final class TakeoverPage {
     private String back() {
         return """
 
-                ## 3. The way back
+                ## 3. Roll back (if needed)
 
-                It works as long as the old image can be pulled%1$s. It replaces pods in the same way, as soon as those that are being replaced now are ready,
-                or after five minutes. If there are more brokers by now, first move their replicas to the others.%6$s
+                You can roll back at any time, as long as the old image can still be pulled%1$s.
+                If you have added brokers since the takeover, first move their replicas to the original brokers.
+
+                If a pod is being replaced right now, the commands wait up to five minutes for it to become ready. Then they restore the old pods, one at
+                a time. Paste all commands at once.%6$s
 
                 ```sh
                 %2$s%3$s%4$s%5$s```
                 """.formatted(
                         installation.cluster().security().inherited().isPresent()
-                                ? ", and nobody has run `kafka-features upgrade`"
+                                ? " and you have not run `kafka-features upgrade`"
                                 : "",
                         pods.pause() + pods.letGo(),
                         pods.labelAsOld(),
@@ -162,36 +173,39 @@ public final class TakeoverPage {
     }
 
     private String afterwards() {
-        StringBuilder text = new StringBuilder("\n## 4. Afterwards\n\n");
+        StringBuilder text = new StringBuilder("\n## 4. Clean up\n\n");
         text.append(delivery.afterwards());
         text.append(
-                "- NetworkPolicies add up: while one of the old installation selects the pods, it lets in whom it did, whatever the description says."
-                        + " `kubectl get networkpolicy" + namespace + "` lists them: delete the old ones for Kafka.\n");
+                "- Delete Kafka's old NetworkPolicies, if there are any. To find them, run `kubectl get networkpolicy"
+                        + namespace
+                        + "`. As long as an old policy selects the pods, it allows the same connections as before,"
+                        + " even if the description restricts them.\n");
         if (!installation.keptServices().isEmpty()) {
-            text.append(
-                    "- Clients outside of Kubernetes still need these Services, which no chart or manifest has any more. Commit what this prints:"
-                            + " `kubectl get service" + namespace + " "
-                            + Shell.words(installation.keptServices().stream()
-                                    .map(Field::name)
-                                    .toList())
-                            + " -o yaml`\n");
+            text.append("- Keep the Services that clients outside Kubernetes connect to."
+                    + " The new chart and manifests do not contain these Services, so commit the output of"
+                    + " `kubectl get service" + namespace + " "
+                    + Shell.words(installation.keptServices().stream()
+                            .map(Field::name)
+                            .toList())
+                    + " -o yaml`.\n");
         }
         if (sets.get(0).hasDynamicQuorum()
                 && !(installation.cluster().coordination() instanceof KRaft.Dedicated controllers
                         && controllers.dynamic())) {
             text.append(
-                    "- The controllers decide who votes. One that lost its disk comes back without a vote, until somebody runs"
-                            + " `kafka-metadata-quorum.sh` with `add-controller` in its pod. From Kafka 4.2 on, `dynamicQuorum()` has dedicated ones do that"
-                            + " themselves.\n");
+                    "- This cluster has a dynamic controller quorum, so a controller that loses its disk restarts"
+                            + " as a non-voter. To make it a voter again, run `kafka-metadata-quorum.sh` with `add-controller`"
+                            + " in its pod. With Kafka 4.2 or newer and `dynamicQuorum()`, dedicated controllers rejoin automatically.\n");
         }
         if (installation.cluster().brokers().config().settings().containsKey(RenderedKeys.PROTOCOL_VERSION)) {
-            text.append(
-                    "- When nobody wants to go back, remove `inter.broker.protocol.version` from the description, generate, and apply.\n");
+            text.append("- Once you are sure that you will not roll back, remove `inter.broker.protocol.version`"
+                    + " from the description. Then run `generate` and apply the result.\n");
         }
+        text.append("- `inherited(…)` in the description is temporary: it lets the new pods connect to each"
+                + " other as the old pods did. To replace it, turn on TLS as described in docs/listeners.md.\n");
         text.append(
-                "- `inherited(…)` in the description is temporary: it keeps the connections of the old pods. The steps to TLS in docs/listeners.md"
-                        + " replace it.\n");
-        text.append("- Delete this folder. The volumes keep `Retain`, so that a deleted claim leaves its records.\n");
+                "- The volumes keep the reclaim policy `Retain`, so deleting a claim does not delete its records.\n");
+        text.append("- Once you no longer need to roll back, delete the folder `" + installation.folder() + "`.\n");
         return text.toString();
     }
 }
