@@ -20,36 +20,37 @@ import org.apache.maven.plugins.annotations.Parameter;
 import org.apache.maven.project.MavenProject;
 
 /**
- * Describes a Kafka that runs already: writes a class, and {@code takeover/<cluster>/TAKEOVER.md} with the commands that put pods of this
- * description in the place of the old ones, on the same volumes, and back. It writes over no file.
+ * Imports a running Kafka cluster. Writes its description as a Java class, and the takeover steps to
+ * {@code takeover/<cluster>/TAKEOVER.md}. These steps replace the old pods with new ones on the same volumes, and include a rollback. The goal
+ * never overwrites a file.
  */
 @Mojo(name = "import", threadSafe = true)
 public class ImportMojo extends AbstractMojo {
-    /** What {@code kubectl get statefulset,service,configmap,pvc -n NAMESPACE -o yaml} prints. Never a Secret. */
+    /** File with the output of {@code kubectl get statefulset,service,configmap,pvc -n NAMESPACE -o yaml}. It must not contain Secrets. */
     @Parameter(property = "kafka-k8s.from")
     private File from;
 
-    /** {@code meta.properties} of all pods. Without it, the goal fails with the command that prints them. */
+    /** File with the {@code meta.properties} of all pods. If you omit it, the goal fails and prints the command that creates the file. */
     @Parameter(property = "kafka-k8s.meta")
     private File meta;
 
-    /** The Helm release, or another name of the installation, if the input has several. */
+    /** The installation to import if the input contains several, usually the name of its Helm release. */
     @Parameter(property = "kafka-k8s.instance")
     private String instance;
 
-    /** What may be left behind: names that the goal prints, e.g. {@code listener:EXTERNAL}. */
+    /** Items that you accept to leave behind, e.g. {@code listener:EXTERNAL}. The goal prints their names when it refuses an import. */
     @Parameter(property = "kafka-k8s.accept")
     private List<String> accept = List.of();
 
-    /** Package of the class. */
+    /** Java package of the generated class. */
     @Parameter(property = "kafka-k8s.package", defaultValue = "com.example")
     private String packageName;
 
-    /** The environment of the class, e.g. {@code production}, if the module describes this cluster for several. */
+    /** The environment that the class describes, e.g. {@code production}. Set it if the module describes this cluster for several environments. */
     @Parameter(property = "kafka-k8s.environment", defaultValue = "")
     private String environment = "";
 
-    /** Where {@code generate} writes, for the commands of the page. */
+    /** The output folder of {@code generate}. The commands in {@code TAKEOVER.md} refer to it. */
     @Parameter(property = "kafka-k8s.outputDirectory", defaultValue = "${project.build.directory}/kafka-k8s")
     private File outputDirectory;
 
@@ -61,16 +62,17 @@ public class ImportMojo extends AbstractMojo {
         // Maven would only say that a required parameter is missing.
         if (from == null) {
             throw new MojoFailureException(
-                    "kafka-k8s.from is not set. Run this, and add -Dkafka-k8s.from=running.yaml:\n\n"
+                    "kafka-k8s.from is not set. Run the following command, then run import again with -Dkafka-k8s.from=running.yaml:\n\n"
                             + "kubectl get statefulset,service,configmap,pvc -n NAMESPACE -o yaml >running.yaml");
         }
         if (!SourceVersion.isName(packageName)) {
-            throw new MojoFailureException(
-                    "kafka-k8s.package: \"" + packageName + "\" is no name of a package. Use e.g. com.example.kafka.");
+            throw new MojoFailureException("kafka-k8s.package: \"" + packageName
+                    + "\" is not a valid Java package name. Use e.g. com.example.kafka.");
         }
         if (!environment.matches("([a-z0-9]([a-z0-9-]*[a-z0-9])?)?")) {
-            throw new MojoFailureException("kafka-k8s.environment: \"" + environment
-                    + "\" is not lower-case letters, digits and \"-\". Use e.g. production.");
+            throw new MojoFailureException(
+                    "kafka-k8s.environment: \"" + environment
+                            + "\" may contain only lower-case letters, digits and \"-\", and must not start or end with \"-\". Use e.g. production.");
         }
         Path folder = project.getBasedir().toPath();
         try {
@@ -87,7 +89,7 @@ public class ImportMojo extends AbstractMojo {
             Map<String, String> files = new TreeMap<>(Map.of(source, result.source()));
             files.putAll(result.files());
             TextFiles.write(folder, files);
-            getLog().info("Described in " + source + ". The steps are in "
+            getLog().info("Wrote the description to " + source + ". Next, follow the steps in "
                     + result.files().keySet().stream()
                             .filter(file -> file.endsWith(".md"))
                             .findFirst()
