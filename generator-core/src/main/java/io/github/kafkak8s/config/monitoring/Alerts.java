@@ -41,32 +41,33 @@ public final class Alerts {
                 "KafkaOfflinePartitions",
                 query("max(%s) > 0", Metric.OFFLINE_PARTITIONS),
                 "1m",
-                "{{ $value }} partitions have no leader, so nobody can write or read them.",
-                "Bring back the brokers that are missing: " + podsCommand());
+                "{{ $value }} partitions have no leader, so clients cannot read or write them.",
+                "Restore the brokers that are down. To find them, run: " + podsCommand());
         critical(
                 "KafkaUnderMinIsr",
                 query("sum(%s) > 0", Metric.UNDER_MIN_ISR),
                 "3m",
-                "{{ $value }} partitions have too few replicas in sync and refuse writes with acks=all.",
-                "Stop updates and node drains, and bring back the brokers that are missing: " + podsCommand());
+                "{{ $value }} partitions have too few in-sync replicas and reject writes with acks=all.",
+                "Pause updates and node drains, and restore the brokers that are down. To find them, run: "
+                        + podsCommand());
         warning(
                 "KafkaUnderReplicated",
                 query("sum(%s) > 0", Metric.UNDER_REPLICATED),
                 "1h",
                 "{{ $value }} partitions have had a replica out of sync for an hour.",
-                "See which broker is behind, and whether its disk or network is busy.");
+                "Find the broker that lags behind, and check whether its disk or network is busy.");
         critical(
                 "KafkaOfflineLogDirectory",
                 query("%s > 0", Metric.OFFLINE_LOG_DIRS),
                 "1m",
                 "A disk of {{ $labels.pod }} has failed.",
-                "See the log of the pod. After the disk is repaired or replaced, delete the pod.");
+                "Check the pod's log. After the disk is repaired or replaced, delete the pod.");
         critical(
                 "KafkaUncleanLeaderElection",
                 query("increase(%s[10m]) > 0", Metric.UNCLEAN_ELECTIONS),
                 "1m",
-                "A replica that was not in sync became a leader, and records may be lost.",
-                "Turn off unclean.leader.election.enable, and compare the records of the last minutes with their source.");
+                "An out-of-sync replica became a partition leader, so records may have been lost.",
+                "Turn off unclean.leader.election.enable, and compare the records from the last few minutes with their source.");
     }
 
     private void controllers() {
@@ -74,9 +75,9 @@ public final class Alerts {
                 "KafkaNoActiveController",
                 query("(sum(%s) or vector(0)) != 1", Metric.ACTIVE_CONTROLLERS),
                 "5m",
-                "There are {{ $value }} active controllers instead of one, so no topic and no leader can change.",
-                "See whether most " + (layout.isWithKRaft() ? "controllers" : "ZooKeeper servers") + " run: "
-                        + podsCommand());
+                "There are {{ $value }} active controllers instead of one, so Kafka cannot change topics or elect partition leaders.",
+                "Check that a majority of the " + (layout.isWithKRaft() ? "controllers" : "ZooKeeper servers")
+                        + " are running: " + podsCommand());
         layout.controllers()
                 .map(controllers -> controllers.group().count())
                 .ifPresent(count -> warning(
@@ -84,16 +85,16 @@ public final class Alerts {
                         query("(count(%s) or vector(0)) < " + count, Metric.ACTIVE_CONTROLLERS),
                         "15m",
                         "Prometheus sees only {{ $value }} of " + count
-                                + " controllers. Without most of them, no topic and no leader can change.",
-                        "See why: " + podsCommand()));
+                                + " controllers. Without a majority, Kafka cannot change topics or elect partition leaders.",
+                        "Check the controller pods: " + podsCommand()));
         if (layout.isWithKRaft()) {
             warning(
                     "KafkaQuorumLag",
                     // Two of these records come each second.
                     query("scalar(max(%1$s)) - %1$s > 600", Metric.QUORUM_OFFSET),
                     "5m",
-                    "{{ $labels.pod }} is {{ $value }} metadata records behind the others.",
-                    "See its log, and whether it can connect to the controllers.");
+                    "{{ $labels.pod }} is {{ $value }} metadata records behind the other pods.",
+                    "Check the pod's log, and check that the pod can connect to the controllers.");
         }
     }
 
@@ -102,8 +103,8 @@ public final class Alerts {
                 "KafkaBrokersMissing",
                 query("(count(%s == 3) or vector(0)) < " + layout.brokerCount(), Metric.BROKER_STATE),
                 "15m",
-                "Prometheus sees only {{ $value }} of " + layout.brokerCount() + " brokers run.",
-                "See why: " + podsCommand());
+                "Prometheus sees only {{ $value }} of " + layout.brokerCount() + " running brokers.",
+                "Check the broker pods: " + podsCommand());
         warning(
                 "KafkaRequestHandlersBusy",
                 RequestHandlers.idle(layout).in("%s < 0.2").with(pods::of),
@@ -129,8 +130,8 @@ public final class Alerts {
                     "KafkaDiskFills",
                     full,
                     "30m",
-                    "The volume of {{ $labels.pod }} is full now or within three days, and Kafka stops when it is.",
-                    "Make the volumes larger in the description, or keep records for a shorter time.");
+                    "The volume of {{ $labels.pod }} is almost full, or will be full within three days. Kafka stops when the volume is full.",
+                    "Increase the volume size in the cluster's description, or shorten the retention.");
         }
     }
 
@@ -153,7 +154,7 @@ public final class Alerts {
                             Metric.GROUP_LAG, Metric.GROUP_OFFSET),
                     "15m",
                     "The consumer group {{ $labels.consumergroup }} is more than ten minutes behind in {{ $labels.topic }}.",
-                    "See whether its consumers run, and add some. Delete a group that nobody uses with"
+                    "Check that the group's consumers are running, and add more if needed. If the group is no longer used, delete it with"
                             + " kafka-consumer-groups.sh.");
         }
     }
@@ -168,8 +169,9 @@ public final class Alerts {
                     "KafkaCertificateExpires",
                     "(" + expiry + ") - time() < 1209600",
                     "1h",
-                    "The certificate {{ $labels.name }} ends in {{ $value | humanizeDuration }}, and was not renewed.",
-                    "See why: kubectl -n " + layout.cluster().namespace().name() + " describe certificates");
+                    "The certificate {{ $labels.name }} expires in {{ $value | humanizeDuration }} and has not been renewed.",
+                    "Check why the renewal fails: kubectl -n "
+                            + layout.cluster().namespace().name() + " describe certificates");
         }
     }
 

@@ -87,9 +87,9 @@ final class Panels {
                         .line("unclean elections", "sum(%s)", Metric.UNCLEAN_ELECTIONS)));
         if (layout.isWithKRaft()) {
             panels.add(Panel.of("Active controller", "short")
-                    .line("node id", "max(%s)", Metric.QUORUM_LEADER)
+                    .line("node ID", "max(%s)", Metric.QUORUM_LEADER)
                     .line("elections", "max(%s)", Metric.QUORUM_EPOCH));
-            panels.add(Panel.of("Metadata records behind", "short")
+            panels.add(Panel.of("Metadata lag in records", "short")
                     .line(POD, "scalar(max(%1$s)) - sum by (pod) (%1$s)", Metric.QUORUM_OFFSET));
         }
         return panels;
@@ -113,11 +113,11 @@ final class Panels {
 
     private static List<Panel> disks(Monitoring monitoring) {
         List<Panel> panels = new ArrayList<>(List.of(
-                Panel.of("Records on disk", "bytes").line(POD, BY_POD, Metric.PARTITION_SIZE),
-                Panel.of("Largest topics, with all replicas", "bytes")
+                Panel.of("Size of records on disk", "bytes").line(POD, BY_POD, Metric.PARTITION_SIZE),
+                Panel.of("Largest topics, including all replicas", "bytes")
                         .line("{{topic}}", "topk(10, sum by (topic) (%s))", Metric.PARTITION_SIZE)));
         if (monitoring.detail() == Detail.PARTITION) {
-            panels.add(Panel.of("Partitions with a replica out of sync", "short")
+            panels.add(Panel.of("Under-replicated partitions", "short")
                     .line("{{topic}}", "sum by (topic) (%s) > 0", Metric.PARTITION_UNDER_REPLICATED));
             panels.add(Panel.of("Records written to partitions", "cps")
                     .line(
@@ -130,7 +130,7 @@ final class Panels {
 
     private static List<Panel> consumers() {
         return List.of(
-                Panel.of("Records that consumer groups have not read", "short")
+                Panel.of("Consumer lag in records", "short")
                         .line(
                                 "{{consumergroup}} {{topic}}",
                                 "topk(10, sum by (consumergroup, topic) (%s))",
