@@ -22,20 +22,21 @@ public final class SharedObjects {
     private static final int NAMED = 3;
 
     private static final String ELSEWHERE =
-            " If they are for two Kubernetes clusters, override kubernetesCluster() in both definitions.";
+            " If they run in different Kubernetes clusters, override kubernetesCluster() in both descriptions.";
 
-    private static final String LOST_RECORDS = "both write their records there, and lose them. Give each its own.";
+    private static final String LOST_RECORDS =
+            "they would overwrite each other's records. Give each cluster its own storage.";
 
     /** What a cluster has to itself without an object of that name, with the harm. Environments that build on one description easily keep it. */
     private static final Map<String, String> NAMES = Map.of(
-            "claim",
+            "volume claim",
             LOST_RECORDS,
             "directory",
             LOST_RECORDS,
             "host name",
-            "clients of one come to the brokers of the other. Give each a domain of its own.",
+            "clients would reach the wrong cluster's brokers. Give each cluster its own domain.",
             "node port",
-            "Kubernetes refuses the Services of what is applied last. Give each its own Access.nodePorts(…).");
+            "Kubernetes would reject the Services of the cluster that you apply last. Give each cluster its own ports in Access.nodePorts(…).");
 
     private SharedObjects() {}
 
@@ -90,21 +91,21 @@ public final class SharedObjects {
                 replaced.add(id.toString());
             } else if (id.kind().equals("Namespace")) {
                 problems.add(both + " both create the " + id
-                        + ": whoever deletes the manifests of one deletes the claims of"
-                        + " the other, too. Create it apart from them, and use Namespace.existing(\"" + id.name()
-                        + "\") in both.");
+                        + ": deleting one cluster would also delete the other cluster's volume claims."
+                        + " Create the Namespace separately, and use Namespace.existing(\"" + id.name()
+                        + "\") in both descriptions.");
             } else if (!object.equals(other.get(id))) {
-                problems.add(
-                        both + " render the " + id + " differently, and a Kubernetes cluster has only one of that name."
-                                + " Make both equal, or rename one.");
+                problems.add(both + " render the " + id
+                        + " differently, but a Kubernetes cluster can have only one with that name."
+                        + " Describe it identically in both, or rename one.");
             }
         });
         if (!replaced.isEmpty()) {
             problems.add(both + " both render " + shortened(replaced)
-                    + ": what is applied last replaces what the other needs."
-                    + " Give one of them other names or another namespace." + ELSEWHERE);
+                    + ": applying one cluster would overwrite the other cluster's objects."
+                    + " Give one cluster different names or a different namespace." + ELSEWHERE);
         }
-        names.forEach((kind, common) -> problems.add(both + " both have the " + kind + " "
+        names.forEach((kind, common) -> problems.add(both + " both use the " + kind + " "
                 + shortened(List.copyOf(common)) + ": " + NAMES.get(kind) + ELSEWHERE));
     }
 
@@ -136,13 +137,13 @@ public final class SharedObjects {
         // Claims that somebody else made: others are objects of a cluster.
         Stream<Id> claims = spec.at("template", "spec", "volumes").items().stream()
                 .map(volume -> volume.at("persistentVolumeClaim", "claimName"))
-                .map(claim -> new Id("", "claim", namespace, claim.text()));
+                .map(claim -> new Id("", "volume claim", namespace, claim.text()));
         Stream<Id> ports = spec.at("ports").items().stream().map(port -> name("node port", port.at("nodePort")));
         Stream<Id> hosts = spec.at("hostnames").items().stream().map(host -> name("host name", host));
         Stream<Id> others = Stream.of(
                 name("host name", object.at("metadata", "annotations", Names.HOST_ANNOTATION)),
                 name("directory", spec.at("hostPath", "path")),
-                name("directory", disk.isEmpty() ? disk : new Part(disk.text() + " of " + nodes(spec))));
+                name("directory", disk.isEmpty() ? disk : new Part(disk.text() + " on " + nodes(spec))));
         return Stream.of(claims, ports, hosts, others)
                 .flatMap(names -> names)
                 .filter(id -> !id.name().isEmpty());

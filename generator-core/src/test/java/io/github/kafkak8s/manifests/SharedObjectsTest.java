@@ -31,9 +31,9 @@ class SharedObjectsTest {
 
         assertThat(problems(ALPHA.brokers(brokers), BETA.brokers(brokers)))
                 .containsExactly("alpha and beta both render StatefulSet team/kafka, PodDisruptionBudget team/kafka,"
-                        + " NetworkPolicy team/kafka and 3 more: what is applied last replaces what the other needs. Give one"
-                        + " of them other names or another namespace. If they are for two Kubernetes clusters, override"
-                        + " kubernetesCluster() in both definitions.");
+                        + " NetworkPolicy team/kafka and 3 more: applying one cluster would overwrite the other cluster's objects."
+                        + " Give one cluster different names or a different namespace. If they run in different Kubernetes clusters, override"
+                        + " kubernetesCluster() in both descriptions.");
         assertThat(problems(ALPHA.brokers(brokers), BETA.brokers(brokers).namespace("other")))
                 .isEmpty();
     }
@@ -60,8 +60,8 @@ class SharedObjectsTest {
         assertThat(problems(alpha, beta.storageClass(fast))).isEmpty();
         assertThat(problems(alpha, beta.storageClass(fast.parameter("type", "hdd"))))
                 .containsExactly(
-                        "alpha and beta render the StorageClass fast differently, and a Kubernetes cluster has only one"
-                                + " of that name. Make both equal, or rename one.");
+                        "alpha and beta render the StorageClass fast differently, but a Kubernetes cluster can have only one"
+                                + " with that name. Describe it identically in both, or rename one.");
     }
 
     @Test
@@ -69,10 +69,9 @@ class SharedObjectsTest {
         KafkaCluster creating = ALPHA.namespace(Namespace.created("team"));
 
         assertThat(problems(creating, BETA.namespace(Namespace.created("team"))))
-                .containsExactly(
-                        "alpha and beta both create the Namespace team: whoever deletes the manifests of one deletes"
-                                + " the claims of the other, too. Create it apart from them, and use"
-                                + " Namespace.existing(\"team\") in both.");
+                .containsExactly("alpha and beta both create the Namespace team: deleting one cluster would also delete"
+                        + " the other cluster's volume claims. Create the Namespace separately, and use"
+                        + " Namespace.existing(\"team\") in both descriptions.");
         assertThat(problems(creating, BETA)).isEmpty();
     }
 
@@ -87,17 +86,18 @@ class SharedObjectsTest {
                         "staging",
                         production.listeners(inside, outside.access(Access.loadBalancers("example.com"))),
                         staging.listeners(inside, outside.access(Access.gateway("edge", "example.com")))))
-                .containsExactly("production and staging both have the host name shop-bootstrap.example.com,"
-                        + " shop-broker-0.example.com, shop-broker-1.example.com and 1 more: clients of one come to the brokers"
-                        + " of the other. Give each a domain of its own. If they are for two Kubernetes"
-                        + " clusters, override kubernetesCluster() in both definitions.");
+                .containsExactly("production and staging both use the host name shop-bootstrap.example.com,"
+                        + " shop-broker-0.example.com, shop-broker-1.example.com and 1 more: clients would reach the wrong"
+                        + " cluster's brokers. Give each cluster its own domain. If they run in different Kubernetes"
+                        + " clusters, override kubernetesCluster() in both descriptions.");
         assertThat(problems(
                         "staging",
                         production.listeners(inside, outside.access(Access.nodePorts("example.com", 30010))),
                         staging.listeners(inside, outside.access(Access.nodePorts("example.com", 30012)))))
                 .singleElement()
                 .asString()
-                .startsWith("production and staging both have the node port 30012: Kubernetes refuses the Services");
+                .startsWith(
+                        "production and staging both use the node port 30012: Kubernetes would reject the Services");
     }
 
     /** The claims have other names, and lead to the same records. */
@@ -111,14 +111,14 @@ class SharedObjectsTest {
             assertThat(problems(one, one.name("beta").namespace("other")))
                     .singleElement()
                     .asString()
-                    .startsWith("alpha and beta both have the directory /a")
-                    .contains("both write their records there, and lose them");
+                    .startsWith("alpha and beta both use the directory /a")
+                    .contains("they would overwrite each other's records");
         }
         Brokers existing = Brokers.of(1).storage(Storage.existingClaim("records"));
         assertThat(problems(ALPHA.brokers(existing), BETA.brokers(existing)))
                 .singleElement()
                 .asString()
-                .startsWith("alpha and beta both have the claim team/records: ");
+                .startsWith("alpha and beta both use the volume claim team/records: ");
         assertThat(problems(
                         ALPHA.brokers(Brokers.of(1).storage(Storage.local(size, LocalVolume.on("x", "/a")))),
                         BETA.brokers(Brokers.of(1).storage(Storage.local(size, LocalVolume.on("y", "/a"))))))
