@@ -37,7 +37,8 @@ final class ClientFiles {
     /** Client credentials of OAuth 2.0: what Kafka's own class exchanges for a token. */
     private static String withToken(Tokens tokens) {
         return """
-                # Your client of %s, and the URL where it gets tokens. Since Kafka 4.0, Java clients need this URL also in
+                # Replace CLIENT, SECRET and TOKEN_URL with your client ID, client secret and token endpoint at %s.
+                # Since Kafka 4.0, Java clients must also allow this URL with the JVM option
                 # -Dorg.apache.kafka.sasl.oauthbearer.allowed.urls=TOKEN_URL
                 %ssasl.oauthbearer.token.endpoint.url=TOKEN_URL
                 sasl.jaas.config=org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginModule required clientId="CLIENT" clientSecret="SECRET";
@@ -47,17 +48,17 @@ final class ClientFiles {
     private static String text(Layout layout, Listener listener) {
         String login = listener.isScram()
                 ? """
-                # Your user and password.
+                # Replace USER and PASSWORD with your credentials.
                 sasl.mechanism=SCRAM-SHA-512
                 sasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule required username="USER" password="PASSWORD";
                 """
                 : listener.tokens().map(ClientFiles::withToken).orElse("""
-                # Your unencrypted PKCS#8 key, and behind it your certificate.
+                # client.pem must contain your unencrypted PKCS#8 key, followed by your certificate.
                 ssl.keystore.type=PEM
                 ssl.keystore.location=client.pem
                 """);
         return """
-                # For clients of the listener %s. README.md says how to get the CA.
+                # Client settings for the listener "%s". To export the CA certificate, see ../README.md.
                 bootstrap.servers=%s
                 security.protocol=%s
                 %sssl.truststore.type=PEM
@@ -67,7 +68,7 @@ final class ClientFiles {
                         Names.bootstrapServers(layout, listener),
                         listener.protocol(),
                         listener.certificates().isPresent()
-                                ? "# Leave out the next two lines if a public CA has signed.\n"
+                                ? "# If a public CA signed the listener's certificate, remove the next two lines.\n"
                                 : "",
                         authority(listener),
                         login);

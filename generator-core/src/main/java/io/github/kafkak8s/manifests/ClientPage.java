@@ -20,8 +20,8 @@ import java.util.stream.Stream;
 /** The parts of the review page about connections: who can open them, how, and what protects them. */
 final class ClientPage {
     private static final Map<SecurityProtocol, String> LOGINS = Map.of(
-            SecurityProtocol.PLAINTEXT, "none, and no encryption",
-            SecurityProtocol.SASL_PLAINTEXT, "user and password, and no encryption",
+            SecurityProtocol.PLAINTEXT, "none (unencrypted)",
+            SecurityProtocol.SASL_PLAINTEXT, "user and password (unencrypted)",
             SecurityProtocol.SSL, "client certificate",
             SecurityProtocol.SASL_SSL, "user and password");
 
@@ -32,12 +32,12 @@ final class ClientPage {
         if (!layout.isEncrypted()) {
             page.item(
                     layout.hasLogins()
-                            ? "Connections between the pods are not encrypted: their passwords can be read."
+                            ? "Connections between the pods are not encrypted, so the pods' passwords can be intercepted."
                             : "Connections between the pods are neither encrypted nor authenticated.");
         }
         layout.inherited()
-                .ifPresent(inherited -> page.item("Temporary: pods talk to each other at the port " + inherited.port()
-                        + ", as those of the installation before. Remove `inherited(…)` with the last step to TLS"
+                .ifPresent(inherited -> page.item("For now, the pods connect to each other on port " + inherited.port()
+                        + ", as in the previous installation. Remove `inherited(…)` in the last step of the migration to TLS"
                         + inherited
                                 .passwords()
                                 .map(secret -> ", and keep the Secret `" + secret + "` until then")
@@ -45,14 +45,14 @@ final class ClientPage {
                         + "."));
         page.itemIf(
                 layout.cluster().security().step().isPresent(),
-                "This is a step on the way to TLS: until the last one, everybody who may connect without"
-                        + " TLS may do everything. Apply the next one when all pods have restarted.");
+                "These manifests are one step of a migration to TLS. Until the last step, every client that can connect without TLS has"
+                        + " full access. When all pods have restarted, apply the next step.");
         for (TlsSecret secret : TlsSecret.of(layout)) {
             boolean ofCluster = secret.owner().equals(TlsSecret.CLUSTER);
-            page.item("The Secret `" + secret.name() + "` has the certificates of "
+            page.item("The Secret `" + secret.name() + "` contains the certificates of "
                     + (ofCluster ? servers(layout) : "the listener `" + secret.owner() + "`") + ". "
                     + (secret.issuer().isPresent()
-                            ? "cert-manager renews them" + (ofCluster ? " half a year" : "") + " before they expire."
+                            ? "cert-manager renews them" + (ofCluster ? " six months" : "") + " before they expire."
                             : "They must be valid for " + names(secret.hosts()) + ". Renew them before they expire."));
         }
         if (layout.hasCertificates()) {
@@ -60,34 +60,34 @@ final class ClientPage {
                             layout.isWithZooKeeper() && !layout.isZooKeeperEncrypted(),
                             "Connections to ZooKeeper are neither encrypted nor authenticated.")
                     .item(
-                            "Pods take renewed certificates within minutes, and log an error if Kafka refuses them. With expired ones, no"
-                                    + " restarted pod starts.")
+                            "Pods load renewed certificates within minutes, and log an error if Kafka rejects them. If the certificates have expired,"
+                                    + " a pod that restarts fails to start.")
                     .itemIf(
                             layout.isWithKRaft(),
-                            "In the week after a renewal, each pod restarts Kafka once, while no other is missing: its connections"
-                                    + " to controllers keep the old certificates until then.")
+                            "Connections to controllers keep the old certificates until Kafka restarts. In the week after a renewal, each pod"
+                                    + " therefore restarts Kafka once, at a time when no other pod is down.")
                     .item(
                             layout.hasAcls()
-                                    ? "Clients may do only what ACLs allow, except for "
+                                    ? "Clients can do only what ACLs allow. Super users have full access: "
                                             + names(List.of(
                                                     TlsConfig.superUsers(layout).split(";"))) + "."
-                                    : "There are no ACLs: everybody who may connect can read, write and delete everything.");
+                                    : "ACLs are off, so every client that can connect can read, write and delete everything.");
         }
         Networking networking = layout.cluster().networking();
         page.itemIf(
                         networking.isBootstrapOutside(),
                         "The Service `" + Names.bootstrapService(layout.cluster()) + "` is a "
                                 + networking.bootstrapType()
-                                + ", but brokers advertise their names inside of the Kubernetes cluster. Clients outside must resolve and reach these"
-                                + " names.")
+                                + ", but the brokers advertise their internal DNS names. Clients outside Kubernetes must be able to resolve and reach"
+                                + " these names.")
                 .itemIf(
                         !networking.networkPolicies(),
-                        "There are no NetworkPolicies: everyone who reaches the addresses of the pods may connect.");
+                        "There are no NetworkPolicies, so every client that can reach the pods' addresses can connect.");
     }
 
     /** How clients connect. */
     static void section(Page page, Layout layout) {
-        page.section("How clients connect").table("Listener", "`bootstrap.servers`", "Login", "Who may connect");
+        page.section("Connect clients").table("Listener", "`bootstrap.servers`", "Authentication", "Allowed clients");
         for (Listener listener : layout.clientListeners()) {
             page.row(
                     listener.name(),
@@ -105,11 +105,12 @@ final class ClientPage {
     private static void access(Page page, Layout layout, Listener listener) {
         boolean isLimited = !listener.sourceRanges().isEmpty();
         if (listener.access() instanceof Access.Gateway gateway) {
-            page.text("Names in the domain `" + gateway.domain() + "` must lead to the Gateway `" + gateway.name()
-                    + "`, which passes TLS on by name. NetworkPolicies see its pods, not the clients.");
+            page.text(
+                    "DNS names in the domain `" + gateway.domain() + "` must resolve to the Gateway `" + gateway.name()
+                            + "`, which routes TLS connections by host name (passthrough). NetworkPolicies see the Gateway's pods as the source, not the clients.");
         } else if (listener.access() instanceof Access.LoadBalancers balancers) {
-            page.text("ExternalDNS makes the names in the domain `" + balancers.domain()
-                            + "`. Without it, make these records yourself:")
+            page.text("ExternalDNS creates the DNS records in the domain `" + balancers.domain()
+                            + "`. If you do not run ExternalDNS, create the records that this command lists:")
                     .commands("kubectl -n " + layout.cluster().namespace().name()
                             + " get service -l app.kubernetes.io/instance="
                             + layout.cluster().name()
@@ -117,11 +118,12 @@ final class ClientPage {
                             + " | grep -v \"^<none>\"");
             if (isLimited) {
                 page.text(
-                        "Load balancers must keep the addresses of clients. Some replace them by default: then the ranges of `"
-                                + listener.name() + "` let in nobody.");
+                        "The load balancers must preserve the clients' IP addresses. Some replace these addresses by default, and then the"
+                                + " allowed IP ranges of `" + listener.name() + "` block every client.");
             }
         } else if (listener.access() instanceof Access.Addresses addresses) {
-            page.text("These addresses are yours. Each must lead to port " + listener.port() + " of one pod:");
+            page.text("You provide the addresses of the listener `" + listener.name() + "`. Route each address to port "
+                    + listener.port() + " of its pod:");
             for (PodSet brokers : layout.allBrokers()) {
                 int ordinal = 0;
                 for (String address : Names.addresses(brokers, addresses)) {
@@ -130,8 +132,8 @@ final class ClientPage {
             }
         } else if (listener.access() instanceof Access.NodePorts && isLimited) {
             page.text(
-                    "Node ports may hide the addresses of clients: NetworkPolicies then see those of nodes, and the ranges of `"
-                            + listener.name() + "` let in too few or too many.");
+                    "Node ports may hide the clients' IP addresses. NetworkPolicies then see the nodes' addresses, so the allowed IP ranges of `"
+                            + listener.name() + "` match too few or too many clients.");
         }
     }
 
@@ -146,8 +148,8 @@ final class ClientPage {
         Set<String> authorities = encrypted(layout).map(ClientFiles::authority).collect(Collectors.toSet());
         if (!authorities.isEmpty()) {
             page.text(
-                            "Clients need the properties in the folder `clients`, and the CA. Give them this file, but no access to the Secret: its"
-                                    + " key may do everything.")
+                            "Clients need their listener's properties file from the folder `clients`, and the CA certificate. Do not give clients"
+                                    + " access to the Secret, because its private key grants full access to the cluster. To export the CA certificate:")
                     .commands(TlsSecret.of(layout).stream()
                             .filter(secret -> authorities.contains(ClientFiles.authority(secret)))
                             .map(secret ->
@@ -168,7 +170,8 @@ final class ClientPage {
         String server = "  " + AdminConfig.server(layout) + " \\";
         if (encrypted(layout).anyMatch(Listener::isScram)) {
             page.text(
-                            "Make a user. The password, of ASCII characters without backslashes and quotation marks, is in no history and no list of processes:")
+                            "To create a user, run this command. It asks for the password, which therefore stays out of your shell history and the"
+                                    + " process list. Use only ASCII characters, and no backslashes or quotation marks:")
                     .commands(
                             "bash -c 'read -rsp \"Password: \" password && printf \"SCRAM-SHA-512=iterations=8192,password=%s\\n\" \"$password\"' | \\",
                             "  " + kubectl + "-i " + brokers.pod(0) + " -- "
@@ -180,8 +183,8 @@ final class ClientPage {
             return;
         }
         page.text("""
-                        Let a user read and write topics that begin with `orders`, in consumer groups that begin so, too. The user of a
-                        certificate is its subject, such as `User:CN=orders,O=shop`:
+                        This command allows a user to read and write all topics, and to use all consumer groups, whose names begin with `orders`.
+                        With a client certificate, the user is the certificate's subject, such as `User:CN=orders,O=shop`:
                         """)
                 .commands(
                         kubectl + brokers.pod(0) + " -- " + brokers.scripts().path("kafka-acls") + " \\",
@@ -191,20 +194,24 @@ final class ClientPage {
             if (listener.protocol() == SecurityProtocol.SSL
                     && listener.certificates().isPresent()) {
                 page.text("The listener `" + listener.name()
-                        + "` has another CA, and its users begin with its name, such as `User:" + listener.name()
+                        + "` has its own CA, so its user names begin with the listener's name, such as `User:"
+                        + listener.name()
                         + ":CN=orders,O=shop`.");
             }
         }
         for (Listener listener : layout.clientListeners()) {
             listener.tokens()
-                    .ifPresent(tokens -> page.text("At the listener `" + listener.name() + "`, the user is the claim `"
-                            + tokens.principalClaim().orElse("sub") + "` of the token."));
+                    .ifPresent(tokens ->
+                            page.text("On the listener `" + listener.name() + "`, the user name is the access token's `"
+                                    + tokens.principalClaim().orElse("sub") + "` claim."));
         }
     }
 
     private static String peers(Layout layout, Listener listener) {
         return listener.peers().isEmpty() || !layout.cluster().networking().networkPolicies()
-                ? listener.isOutside() ? "everyone, also from outside" : "everyone who reaches the pods"
+                ? listener.isOutside()
+                        ? "all clients, including those outside Kubernetes"
+                        : "all clients that can reach the pods"
                 : listener.peers().stream().map(peer -> peer(layout, peer)).collect(Collectors.joining("; "));
     }
 
@@ -212,12 +219,12 @@ final class ClientPage {
         if (peer.cidr().isPresent()) {
             return "`" + peer.cidr().get() + "`";
         }
-        String pods = peer.podLabels().isEmpty() ? "all pods" : "pods with " + labels(peer.podLabels());
+        String pods = peer.podLabels().isEmpty() ? "all pods" : "pods labelled " + labels(peer.podLabels());
         return pods
                 + peer.namespaceLabels()
                         .map(labels ->
-                                labels.isEmpty() ? " of all namespaces" : " of namespaces with " + labels(labels))
-                        .orElse(" of the namespace `"
+                                labels.isEmpty() ? " in all namespaces" : " in namespaces labelled " + labels(labels))
+                        .orElse(" in the namespace `"
                                 + layout.cluster().namespace().name() + "`");
     }
 

@@ -19,7 +19,7 @@ final class Deletion {
     private Deletion() {}
 
     static void section(Page page, Layout layout) {
-        page.section("How to delete");
+        page.section("Delete the cluster");
         List<String> volumes = new ArrayList<>();
         List<String> claims = new ArrayList<>();
         for (PodSet podSet : layout.podSets()) {
@@ -35,22 +35,22 @@ final class Deletion {
             return;
         }
         String namespace = layout.cluster().namespace().name();
-        String deletes = "`kubectl delete -k .` also deletes the PersistentVolumes, and ";
+        String deletes = "`kubectl delete -k .` also deletes the PersistentVolumes";
         if (layout.cluster().namespace().created()) {
             page.text(
                     deletes
-                            + "with the Namespace their claims. They wait until those are gone. The records stay on the nodes.");
+                            + " and the Namespace, which contains their claims. Kubernetes removes the volumes only after the claims. The records stay on the nodes.");
         } else {
             // By name: a label would also select claims whose volumes a provisioner deletes.
-            page.text(deletes + "waits until their claims are gone:")
+            page.text(deletes + ". The command waits until you delete their claims:")
                     .commands("kubectl -n " + namespace + " delete pvc " + String.join(" ", claims))
                     .text("The records stay on the nodes.");
         }
-        page.text("Where only the namespace `" + namespace
-                        + "` or the claims are deleted, the volumes stay `Released`, and nobody else gets them. To\n"
-                        + "delete them, too:")
+        page.text("If you delete only the namespace `" + namespace
+                        + "` or the claims, the volumes stay `Released`, and no other claim can bind to them.\n"
+                        + "To delete the volumes:")
                 .commands("kubectl delete pv " + String.join(" ", volumes))
-                .text("Or to let the same pod use one again, with its records:")
+                .text("To let the same pod reuse a volume and its records instead:")
                 .commands("kubectl patch pv " + volumes.get(0)
                         + " --type json -p '[{\"op\": \"remove\", \"path\": \"/spec/claimRef/uid\"}]'");
     }
@@ -64,21 +64,22 @@ final class Deletion {
         if (cluster.namespace().created()
                 || !lost.isEmpty()
                 || !cluster.storageClasses().isEmpty()) {
-            page.text("Caution: this also deletes");
+            page.text("Caution: this command also deletes the following.");
         }
         page.itemIf(
                         cluster.namespace().created(),
-                        "the Namespace `" + cluster.namespace().name() + "` with everything in it, other clusters too")
-                .itemIf(!lost.isEmpty(), "all data of " + String.join(", ", lost));
+                        "The Namespace `" + cluster.namespace().name()
+                                + "` and everything in it, including other Kafka clusters")
+                .itemIf(!lost.isEmpty(), "All data of " + String.join(", ", lost));
         for (StorageClass one : cluster.storageClasses()) {
-            page.item("the StorageClass `" + one.name() + "`, which other applications may use, too");
+            page.item("The StorageClass `" + one.name() + "`, which other applications may be using");
         }
         if (!claims.isEmpty()) {
-            page.text("The claims of " + String.join(", ", claims) + " stay, with their data. "
-                            + (lost.isEmpty()
-                                    ? "To delete them, too:"
-                                    : "Without the data above they are of no use, so delete them before you install this"
-                                            + " cluster again:"))
+            page.text(
+                            "The claims of " + String.join(", ", claims) + " are kept, with their data. "
+                                    + (lost.isEmpty()
+                                            ? "To delete these claims:"
+                                            : "These claims are useless without the deleted data, so delete them before you install this cluster again:"))
                     .commands("kubectl -n " + cluster.namespace().name() + " delete pvc -l "
                             + Labels.selector(cluster).entrySet().stream()
                                     .map(Object::toString)
@@ -86,7 +87,7 @@ final class Deletion {
         }
         if (!with(layout, Deletion::isRetained).isEmpty()) {
             page.text(
-                    "Volumes whose claims are deleted stay, with their data, until you delete them. `kubectl get pv` lists them.");
+                    "PersistentVolumes with the reclaim policy `Retain` outlive their claims, and keep their data until you delete them. `kubectl get pv` lists them.");
         }
     }
 

@@ -26,7 +26,7 @@ final class EnvironmentPage {
         environments.forEach((environment, cluster) -> facts(cluster)
                 .forEach((path, value) ->
                         rows.computeIfAbsent(path, any -> new TreeMap<>()).put(environment, value)));
-        page.section("What differs between environments").table(cells("", environments.keySet()));
+        page.section("Differences between environments").table(cells("", environments.keySet()));
         rows.forEach((path, values) -> {
             if (values.size() < environments.size()
                     || values.values().stream().distinct().count() > 1) {

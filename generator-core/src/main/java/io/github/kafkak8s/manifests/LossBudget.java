@@ -17,14 +17,14 @@ final class LossBudget {
     /** Sections about pods and nodes that are away, and about emptyDirs, unless their loss was accepted. */
     static void sections(Page page, Layout layout) {
         if (layout.brokerCount() > 1) {
-            away(page.section("What it survives"), layout);
+            away(page.section("Fault tolerance"), layout);
         }
         List<PodSet> temporary = layout.podSets().stream()
                 .filter(podSet -> DataVolume.ofRecords(podSet).get(0).volume() instanceof EmptyDir emptyDir
                         && !emptyDir.dataLossAccepted())
                 .toList();
         if (!temporary.isEmpty()) {
-            page.section("What lost nodes cost");
+            page.section("Data loss with emptyDir");
             temporary.forEach(podSet -> lost(page, podSet));
         }
     }
@@ -35,25 +35,28 @@ final class LossBudget {
         int minimum = number(settings.get("min.insync.replicas"));
         // Brokers that are controllers, too, lose metadata and votes with their disks.
         int votes = layout.brokers().isQuorum() ? (layout.brokers().group().count() - 1) / 2 : Integer.MAX_VALUE;
+        int down = Math.min(factor - minimum, votes);
         if (factor > 0 && minimum > 0) {
-            page.item("Brokers: "
-                    + (factor > minimum
-                            ? together(factor - minimum) + " can be away, and writers with `acks=all` go on."
-                            : "while one is away, writers with `acks=all` wait for it.")
+            page.item((down > 0
+                            ? (down == 1 ? "One broker can be down" : down + " brokers can be down at once")
+                                    + ", and producers with `acks=all` can still write."
+                            : "While one broker is down, writes with `acks=all` can fail.")
                     + " New topics have "
                     + (factor == 1
-                            ? "1 copy of each record, which is lost with its disk."
-                            : factor + " copies of each record: "
+                            ? "1 replica, so if you lose a disk, you lose its records."
+                            : factor + " replicas. "
                                     + lostDisks(Math.min(factor - 1, votes), Math.min(minimum - 1, votes))));
         }
         for (PodSet podSet : layout.podSets()) {
             int voters = podSet.group().count();
             int most = (voters - 1) / 2;
+            String member = podSet.isKafka() ? "controller" : "ZooKeeper server";
             page.itemIf(
                     podSet.isQuorum(),
-                    (podSet.isKafka() ? "Controllers" : "ZooKeeper") + ": of " + voters + ", "
-                            + (most == 0 ? "none may" : most + " can")
-                            + " be away. Without a majority, no partition gets a new leader, and no topic can be made.");
+                    (most == 0
+                                    ? "No " + member + " may be down."
+                                    : most + " of " + voters + " " + member + "s can be down.")
+                            + " Without a majority, Kafka cannot elect partition leaders or create topics.");
         }
         layout.podSets().stream()
                 .filter(podSet -> podSet.group().count() > 1)
@@ -61,40 +64,48 @@ final class LossBudget {
     }
 
     private static String lostDisks(int inSync, int always) {
-        return inSync == always
-                ? disks(always) + " can be lost."
-                : "while all are in sync, " + disks(inSync) + " can be lost, and " + disks(always) + " otherwise.";
+        if (inSync == always) {
+            return always == 0
+                    ? "Losing one disk can cause data loss."
+                    : "You can lose " + disks(always) + " without losing data.";
+        }
+        return "If all replicas are in sync, you can lose " + disks(inSync) + " without losing data. Otherwise, "
+                + (always == 0
+                        ? "losing one disk can cause data loss."
+                        : "you can safely lose only " + disks(always) + ".");
     }
 
     private static void lost(Page page, PodSet podSet) {
         boolean broker = podSet.kind() == PodSet.Kind.BROKER;
         String name = "`" + podSet.name() + "`";
-        page.item(name + " has its data in emptyDir. A container that is restarted"
-                + " finds it again; a pod that is deleted, evicted or moved, or whose node is lost, starts with nothing and"
-                + " copies it from the others.");
+        page.item(name
+                + " stores its data in an emptyDir, which survives container restarts. If a pod is deleted, evicted or moved, or its node"
+                + " is lost, the new pod starts empty. It then copies the data from the other pods.");
         ((EmptyDir) DataVolume.ofRecords(podSet).get(0).volume())
                 .survives()
                 .ifPresent(pods -> page.item(
-                        "The description demands that " + name + " survives the loss of " + together(pods) + "."));
+                        "The description requires " + name + " to survive the loss of " + together(pods) + "."));
         if (broker) {
             copies(page, ServerProperties.replication(podSet.cluster()));
         }
         if (podSet.isQuorum()) {
             int voters = podSet.group().count();
             int most = (voters - 1) / 2;
-            page.item("Of the " + pods(voters) + " of " + name + ", " + (voters - most)
-                    + " must keep their metadata. " + (most == 0 ? "None" : pods(most)) + " may be lost at a time, and "
-                    + (most == 1 ? "it" : "they")
-                    + " must have caught up before the next one. Lose more, and the cluster forgets its topics.");
+            page.item((most == 0
+                            ? "Every " + name + " pod must keep its metadata. If you lose a pod,"
+                            : (voters - most) + " of the " + voters + " " + name
+                                    + " pods must keep their metadata. You can lose " + pods(most)
+                                    + " at a time, and each new pod must catch up before you lose another. If you lose more,")
+                    + " Kafka loses its metadata, and you can no longer access your topics.");
         }
         if (podSet.group().count() > 1) {
             page.item(nodes(podSet)).item(updates(podSet));
         }
-        page.item(
-                "All pods of " + name + " deleted at once, by a scale-in to 0 or with the StatefulSet, lose everything"
-                        + (broker && !podSet.cluster().brokerPools().isEmpty()
-                                ? " of which no other broker has a copy."
-                                : "."));
+        page.item("If you delete all " + name
+                + " pods at once, by scaling to 0 or deleting the StatefulSet, you lose all their data"
+                + (broker && !podSet.cluster().brokerPools().isEmpty()
+                        ? ". Only replicas on other brokers survive."
+                        : "."));
     }
 
     private static void copies(Page page, Map<String, String> settings) {
@@ -103,41 +114,46 @@ final class LossBudget {
         if (factor < 1 || minimum < 1) {
             return;
         }
-        page.item("New topics have " + factor + (factor == 1 ? " copy" : " copies")
-                        + " of each record. While all are in sync, records survive the loss of "
+        page.item("New topics have " + factor
                         + (factor == 1
-                                ? "no pod."
-                                : "any " + together(factor - 1) + ". Topics created with fewer copies survive less."))
-                .item("A record that was acknowledged with `acks=all` is sure to be on " + minimum
+                                ? " replica, so if you lose a pod, you lose its records."
+                                : " replicas. If all replicas are in sync, records survive the loss of any "
+                                        + together(factor - 1) + ". Topics with fewer replicas tolerate fewer losses."))
+                .item("A record that Kafka acknowledged with `acks=all` is on at least " + minimum
                         + (minimum == 1 ? " broker" : " brokers")
-                        + " (`min.insync.replicas`): where the other copies are behind, the loss of "
-                        + (minimum == 1 ? "that pod" : "these " + pods(minimum)) + " is the loss of the record.")
-                .item("Writers with `acks=all` go on while "
+                        + " (`min.insync.replicas`). If the other replicas lag behind and you lose "
+                        + (minimum == 1 ? "that pod" : "these " + pods(minimum)) + ", you lose the record.")
+                .item("Producers with `acks=all` can write "
                         + (factor > minimum
-                                ? "up to " + (factor - minimum) + " of " + factor + " copies are away."
-                                : "no copy is away."));
+                                ? "with up to " + (factor - minimum) + " of " + factor + " replicas down."
+                                : "only while no replica is down."));
     }
 
     private static String nodes(PodSet podSet) {
         Placement.Strength strength =
                 podSet.group().pods().placement().separation().get(Topology.HOST);
         return strength == Placement.Strength.REQUIRED
-                ? "No two pods of `" + podSet.name() + "` share a node: a lost node is one lost pod."
-                : "Pods of `" + podSet.name() + "` may share a node: one lost node can take several, with all copies of"
-                        + (podSet.kind() == PodSet.Kind.BROKER ? " a record" : " the metadata")
-                        + ". `Placement.separate(Topology.HOST)` rules it out.";
+                ? "Each `" + podSet.name()
+                        + "` pod runs on a different node, so a node failure affects only one of them."
+                : "Several `" + podSet.name()
+                        + "` pods may share a node, so one node failure can affect all replicas of"
+                        + (podSet.kind() == PodSet.Kind.BROKER ? " a partition" : " the metadata")
+                        + ". To prevent this, use `Placement.separate(Topology.HOST)`.";
     }
 
     private static String updates(PodSet podSet) {
-        return "A rolling update empties one pod after another and does not wait until its copies are back. Hold it"
-                + " before you apply a change of the pods, and lower the number by one whenever all is in sync:\n"
+        return "A rolling update empties one pod after another"
+                + (podSet.isKafka()
+                        ? ", and continues when the new pod is in sync. To control each step yourself, pause the update"
+                        : ", and does not wait until the new pod has its data back. Pause the update")
+                + " with this command before you apply a change to the pods. Then lower `partition` by one each time all pods are in sync:\n"
                 + "  `kubectl -n " + podSet.cluster().namespace().name() + " patch statefulset " + podSet.name()
                 + " -p '{\"spec\":{\"updateStrategy\":{\"rollingUpdate\":{\"partition\":"
                 + podSet.group().count() + "}}}}'`";
     }
 
     private static String disks(int count) {
-        return count == 0 ? "none" : count + (count == 1 ? " disk" : " disks");
+        return count + (count == 1 ? " disk" : " disks");
     }
 
     private static String together(int count) {

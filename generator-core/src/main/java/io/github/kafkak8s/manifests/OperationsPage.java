@@ -35,9 +35,9 @@ final class OperationsPage {
         operations.quorum();
         operations.certificates();
         operations.stop();
-        return operations.page.section("Change it").text("""
-                        Change the description, and run `mvn kafka-k8s:plan`: it says what restarts, and lists the steps, also for an upgrade of Kafka and for
-                        more or fewer brokers. How to delete the cluster, and what stays, is in [README.md](README.md#how-to-delete).
+        return operations.page.section("Change the cluster").text("""
+                        Change the description and run `mvn kafka-k8s:plan`. The plan shows which pods restart and lists the steps to follow, including those
+                        to upgrade Kafka or to add or remove brokers. To delete the cluster, see [README.md](README.md#delete-the-cluster).
                         """).toString();
     }
 
@@ -55,17 +55,18 @@ final class OperationsPage {
                         + "   # prints nothing if all replicas are in sync"));
         if (layout.isWithKRaft()) {
             commands.add(tool("kafka-metadata-quorum", "describe --replication")
-                    + "   # the controllers, and how far each is");
+                    + "   # lists the controllers and their lag");
         }
-        page.title("How to operate " + cluster)
-                .text("These commands are for this cluster. They were rendered with its manifests.")
-                .section("See how it is")
+        page.title("Operate the Kafka cluster " + cluster)
+                .text(
+                        "kafka-k8s generates this page with the manifests, so the commands already contain this cluster's names.")
+                .section("Check the cluster")
                 .commands(commands);
     }
 
     private void restart() {
         page.section("Restart pods")
-                .text("One after another, each when the one before is in sync:")
+                .text("The pods restart one at a time. Each pod waits until the previous pod is in sync again:")
                 .commands(each(
                         podSet -> true,
                         podSet -> kubectl + "rollout restart statefulset/" + podSet.name() + " && " + kubectl
@@ -82,25 +83,26 @@ final class OperationsPage {
         DataVolume first = volumes.get(0);
         page.section("Full disks")
                 .text(
-                        "A broker stops when its disk is full, and starts again only when the disk has room. To see how full it is:")
+                        "A broker stops when its disk is full, and cannot start again until the disk has free space. To check the disk usage:")
                 .commands(kubectl + "exec " + brokers.pod(0) + " -c kafka -- df -h "
                         + volumes.stream().map(DataVolume::mountPath).collect(Collectors.joining(" ")))
                 .text("""
-                        While the brokers run, keep the records of a large topic for a shorter time. Kafka then deletes older ones within minutes. If the
-                        description has the topic, change the description instead.
+                        If the brokers are still running, shorten the retention of a large topic. Kafka then deletes the older records within minutes.
+                        If the topic is in the description (the Java class), change the retention there. For any other topic, run:
                         """)
                 .commands(tool(
                         "kafka-configs",
                         "--alter --entity-type topics --entity-name TOPIC --add-config retention.ms=86400000"));
         if (first.volume() instanceof Claim) {
             page.text("""
-                            If a broker has stopped, enlarge its claim. The StorageClass must allow this. Then also write the new size into the description, with
-                            `grownFrom(…)`, and run `mvn kafka-k8s:plan`:
+                            If a broker has stopped, expand its PersistentVolumeClaim. The StorageClass must allow volume expansion.
                             """)
                     .commands(kubectl + "patch pvc " + first.claim(brokers, 0)
-                            + " -p '{\"spec\":{\"resources\":{\"requests\":{\"storage\":\"SIZE\"}}}}'");
+                            + " -p '{\"spec\":{\"resources\":{\"requests\":{\"storage\":\"SIZE\"}}}}'")
+                    .text(
+                            "Then set the new size in the description, pass the original size to `grownFrom(…)`, and run `mvn kafka-k8s:plan`.");
         } else {
-            page.text("If a broker has stopped, make room on its volume.");
+            page.text("If a broker has stopped, free up space on its volume.");
         }
     }
 
@@ -112,17 +114,18 @@ final class OperationsPage {
             return;
         }
         page.section("Replace a pod whose disk or node is lost").text("""
-                        The new pod has the same name and id. It starts with an empty disk, and copies everything from the others. Records of topics with one
-                        copy are lost. Replace one pod at a time, and wait until all replicas are in sync. If the node does not answer, make sure that it is off, and
-                        add `--force` to `delete pod`.
+                        The new pod has the same name and ID. It starts with an empty disk and copies its data from the other pods. Partitions whose only replica
+                        was on the lost disk lose their records. Replace one pod at a time, and wait until all replicas are in sync before you replace the next.
+                        If the node does not respond, make sure that it is powered off, and then add `--force` to `delete pod`.
                         """);
+        if (replicated.stream().anyMatch(PodSet::isQuorum)) {
+            page.text("Caution: replace a pod of "
+                    + String.join(" or ", each(PodSet::isQuorum, podSet -> "`" + podSet.name() + "`"))
+                    + " only while all other pods of that StatefulSet are running. If a majority of them lose their disks, Kafka loses"
+                    + " its metadata, and you can no longer access your topics.");
+        }
         replicated.forEach(
                 podSet -> page.commands(replace(podSet, podSet.group().count() - 1)));
-        if (replicated.stream().anyMatch(PodSet::isQuorum)) {
-            page.text(
-                    "Of " + String.join(" and ", each(PodSet::isQuorum, podSet -> "`" + podSet.name() + "`"))
-                            + ", only do this while all others run: if most of them lose their disks, the cluster forgets its topics.");
-        }
     }
 
     private List<String> replace(PodSet podSet, int ordinal) {
@@ -137,19 +140,19 @@ final class OperationsPage {
         commands.add(kubectl + "delete pod " + podSet.pod(ordinal));
         if (claimed.stream().anyMatch(DataVolume::isGrown)) {
             commands.add("kubectl apply --server-side --force-conflicts -k ."
-                    + "   # the new claim has the original size, and grows again");
+                    + "   # expands the new claim, which starts with the original size");
         } else if (claimed.stream().anyMatch(data -> data.isStatic() || data.isClaimedByManifests())) {
-            commands.add("kubectl apply --server-side -k .   # makes the claim again");
+            commands.add("kubectl apply --server-side -k .   # recreates the claim");
         }
         return commands;
     }
 
     private void quorum() {
         if (layout.podSets().stream().anyMatch(PodSet::isDynamicQuorum)) {
-            page.section("Let controllers decide who votes")
+            page.section("Allow the number of controllers to change")
                     .text("""
-                            Run this once, when all pods are ready. There is no way back. From then on, the number of controllers can change, and one with a new disk joins
-                            by itself:
+                            This command enables the dynamic quorum. You can then change the number of controllers, and a controller with a new disk rejoins
+                            automatically. You cannot undo this step. When all pods are ready, run the command once:
                             """)
                     .commands(tool("kafka-features", "upgrade --feature kraft.version=1"));
         }
@@ -157,8 +160,9 @@ final class OperationsPage {
 
     private void certificates() {
         if (layout.hasCertificates()) {
-            page.section("See when certificates expire")
-                    .text("Pods take renewed ones themselves, and log an error if they cannot.")
+            page.section("Check when certificates expire")
+                    .text(
+                            "Pods load renewed certificates automatically, and log an error if that fails. To show the expiry dates:")
                     .commands(TlsSecret.of(layout).stream()
                             .map(
                                     secret -> kubectl + "get secret " + secret.name()
@@ -184,10 +188,10 @@ final class OperationsPage {
         commands.addAll(each(
                 podSet -> podSet.kind() != PodSet.Kind.BROKER,
                 podSet -> kubectl + "scale statefulset/" + podSet.name() + " --replicas=0"));
-        commands.add("kubectl apply --server-side --force-conflicts -k .   # starts all of it");
-        page.section("Stop everything, and start it again").text("""
-                        Brokers stop first. All data stays on the claims, also if you delete everything but them: whoever applies manifests with the same names
-                        and namespace finds it again.
+        commands.add("kubectl apply --server-side --force-conflicts -k .   # starts the cluster again");
+        page.section("Stop and start the cluster").text("""
+                        Stop the brokers first. The data stays on the PersistentVolumeClaims, even if you delete all other objects. The cluster finds its data
+                        again when you apply manifests with the same names and namespace.
                         """).commands(commands);
     }
 }

@@ -23,12 +23,16 @@ final class PodFacts {
         for (PodSet podSet : layout.podSets()) {
             Additions additions = Companions.of(podSet);
             String pods = "`" + podSet.name() + "` pods";
-            additions.initContainers().forEach(container -> page.item(pods + " first run " + image(container)));
-            additions.containers().forEach(container -> page.item(pods + " also run " + image(container)));
+            additions
+                    .initContainers()
+                    .forEach(container -> page.item(pods + " run the init container " + image(container)));
+            additions
+                    .containers()
+                    .forEach(container -> page.item(pods + " also run the container " + image(container)));
             List<Port> ports = Port.of(podSet.group().pods().additions());
             page.itemIf(
                     !ports.isEmpty(),
-                    pods + " have further ports, open to everyone: "
+                    pods + " have additional ports, which are open to all clients: "
                             + ports.stream()
                                     .map(port -> "`" + port.name() + "` " + port.number())
                                     .collect(Collectors.joining(", "))
@@ -37,7 +41,7 @@ final class PodFacts {
     }
 
     private static String image(ExtraContainer container) {
-        return "`" + container.name() + "`: `" + container.image().reference() + "`.";
+        return "`" + container.name() + "` (`" + container.image().reference() + "`).";
     }
 
     /** Pools and racks, if there are any. */
@@ -45,53 +49,55 @@ final class PodFacts {
         List<PodSet> brokers = layout.allBrokers();
         if (brokers.size() > 1) {
             for (PodSet podSet : brokers) {
-                page.item("`" + podSet.name() + "` brokers have the ids "
-                        + (podSet.nodeIds().isInRow() ? "from " : "") + podSet.nodeIds() + ".");
+                page.item("`" + podSet.name() + "` brokers have the IDs " + podSet.nodeIds() + ".");
             }
             page.item(
-                            "These StatefulSets take turns where all of them roll: never more than one of their brokers is down.")
-                    .itemIf(layout.cluster().pods().disruptionBudgets(), "One PodDisruptionBudget is for all of them.");
+                            "When a rolling update affects all these StatefulSets, they take turns, so that only one broker is down at a time.")
+                    .itemIf(layout.cluster().pods().disruptionBudgets(), "One PodDisruptionBudget covers all brokers.");
         }
         for (PodSet podSet : brokers) {
             Racks.of(podSet)
-                    .ifPresent(rack -> page.item("`" + podSet.name() + "` brokers are in the rack "
-                            + (rack instanceof Rack.Fixed fixed
-                                    ? "`" + fixed.name() + "`."
-                                    : "that is the zone of their node; one on a node without zone does not start.")));
+                    .ifPresent(
+                            rack -> page.item(
+                                    "`" + podSet.name() + "` brokers "
+                                            + (rack instanceof Rack.Fixed fixed
+                                                    ? "are in the rack `" + fixed.name() + "`."
+                                                    : "use their node's zone as their rack. On a node without a zone, a broker does not start.")));
         }
         page.itemIf(
                 Racks.readNodes(layout.cluster()),
                 "The ClusterRole `" + Names.nodeReader(layout.cluster())
-                        + "` lets init containers of brokers read nodes; only those have a token.");
+                        + "` allows the brokers' init containers to read Node objects. Only these containers have a ServiceAccount token.");
     }
 
     private static String quorum(PodSet podSet) {
         return StopDelay.majorityOfOthers(podSet) == 0
                 ? ""
-                : "until the others are a majority without it, "
-                        + StopDelay.waiting(podSet).toMinutes() + " minutes at most, and then ";
+                : "up to " + StopDelay.waiting(podSet).toMinutes()
+                        + " minutes until the other pods form a majority without it. It then waits ";
     }
 
     /** How pods stop and start. */
     static void rolls(Page page, Layout layout) {
         String exec = "kubectl exec -n " + layout.cluster().namespace().name() + " POD -- ";
         page.item(
-                        "A rolling update restarts one pod at a time, and goes on when its replicas are in sync again. `kubectl"
-                                + " describe pod` says what it waits for; `" + exec + "touch " + SyncScripts.IN_SYNC
-                                + "` lets it go on regardless.")
-                .item("Before a broker stops, it waits for the replicas of others, "
+                        "A rolling update restarts one pod at a time, and continues when that pod's replicas are in sync again. `kubectl"
+                                + " describe pod` shows what the pod is waiting for. To continue without waiting, run `"
+                                + exec + "touch " + SyncScripts.IN_SYNC + "`.")
+                .item("Before a broker stops, it waits up to "
                         + StopDelay.ofBrokers(layout.cluster()).toSeconds()
-                        + " seconds at most. To stop it at once, delete `" + SyncScripts.IN_SYNC + "`: `" + exec + "rm "
+                        + " seconds until the other replicas of its partitions are in sync. To skip this wait, run `"
+                        + exec + "rm "
                         + SyncScripts.IN_SYNC + "`.");
         for (PodSet podSet : layout.podSets()) {
             long delay = StopDelay.of(podSet).toSeconds();
             page.itemIf(
                     delay > 0,
-                    "Before a `" + podSet.name() + "` pod stops, it waits " + quorum(podSet)
-                            + "for brokers that stop at the same time, " + delay + " seconds.");
+                    "Before a pod of `" + podSet.name() + "` stops, it waits " + quorum(podSet) + delay
+                            + " seconds, so that brokers that stop at the same time can shut down cleanly.");
         }
         page.item(
-                "If Kafka runs, but does not answer, its pod becomes unready after half a minute, and leaves the Services."
-                        + " After five minutes, Kafka is killed and starts again. To replace the pod sooner, delete it.");
+                "If Kafka is running but does not respond, its pod becomes unready after 30 seconds and is removed from the Services."
+                        + " After five minutes, the pod kills and restarts Kafka. To replace the pod sooner, delete it.");
     }
 }

@@ -54,7 +54,7 @@ final class Prerequisites {
                 needed.inCluster.add("the Gateway API with TLSRoute");
                 needed.inCluster.add(named("Gateway", gateway.name())
                         + gateway.namespace()
-                                .map(other -> " of the namespace `" + other + "`")
+                                .map(other -> " in the namespace `" + other + "`")
                                 .orElse(""));
             }
         }
@@ -77,15 +77,18 @@ final class Prerequisites {
                 .flatMap(listener -> listener.tokens().stream())
                 .flatMap(tokens -> tokens.jwks().stream())
                 .distinct()
-                .forEach(url -> items.add("the keys of tokens at `" + url + "`, without which no broker starts"));
+                .forEach(url -> items.add(
+                        "the signing keys for access tokens at `" + url + "` (brokers do not start without them)"));
         return items;
     }
 
     private static String zooKeeper(String servers, Namespace namespace) {
         boolean service = Arrays.stream(servers.split("/", 2)[0].split(","))
                 .anyMatch(host -> !host.contains(".") && !host.startsWith("["));
-        return "ZooKeeper, which answers at `" + servers + "`"
-                + (service ? "; a name without dots is a Service of the namespace `" + namespace.name() + "`" : "")
+        return "a running ZooKeeper at `" + servers + "`"
+                + (service
+                        ? "; a host name without dots refers to a Service in the namespace `" + namespace.name() + "`"
+                        : "")
                 + (service && namespace.created() ? ", where pods must satisfy Pod Security `restricted`" : "");
     }
 

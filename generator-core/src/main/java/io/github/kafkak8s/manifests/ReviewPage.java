@@ -33,14 +33,16 @@ final class ReviewPage {
         String namespace = cluster.namespace().name();
         Page page = new Page()
                 .title("Kafka cluster " + cluster.name())
-                .text("Kafka " + cluster.version() + " with " + coordination(layout) + ", for Kubernetes "
-                        + cluster.kubernetes() + " or newer, in the namespace `" + namespace + "`.\n"
-                        + "Rendered by kafka-k8s: change the description and render again, do not edit these files.")
+                .text(
+                        "These manifests run Kafka " + cluster.version() + " in the namespace `" + namespace
+                                + "`, on Kubernetes "
+                                + cluster.kubernetes() + " or newer. " + coordination(layout) + ".\n"
+                                + "kafka-k8s generates these files, so do not edit them. Change the description (the Java class) and generate them again.")
                 .code("mermaid", diagram(layout))
-                .section("What will run");
+                .section("Pods and storage");
         Totals.table(page, cluster, workloads, resources);
         StoragePage.items(page, layout);
-        page.section("What to know");
+        page.section("Key facts");
         facts(page, layout, more);
         LossBudget.sections(page, layout);
         beforeApply(page, layout, workloads, resources);
@@ -50,9 +52,10 @@ final class ReviewPage {
         if (!cluster.namespace().created() && !namespace.equals("default")) {
             commands.add("kubectl create namespace " + namespace + "   # unless it exists");
         }
-        commands.addAll(TopicPage.beforeApply(layout));
         commands.add("kubectl apply --server-side -k .");
-        page.section("How to apply").commands(commands).text("To run it afterwards: [OPERATIONS.md](OPERATIONS.md).");
+        page.section("Apply the manifests").commands(commands);
+        TopicPage.runAgain(page, layout);
+        page.text("To operate the running cluster, see [OPERATIONS.md](OPERATIONS.md).");
         ClientPage.section(page, layout);
         TopicPage.section(page, layout);
         Deletion.section(page, layout);
@@ -75,16 +78,18 @@ final class ReviewPage {
 
     private static String coordination(Layout layout) {
         if (layout.migration().isPresent()) {
-            return "metadata on its way from ZooKeeper to KRaft controllers";
+            return "The cluster is migrating its metadata from ZooKeeper to KRaft controllers";
         }
         Optional<String> external = layout.externalZooKeeper();
         if (external.isPresent()) {
-            return "ZooKeeper at `" + external.get() + "`";
+            return "The cluster uses an external ZooKeeper at `" + external.get() + "`";
         }
         if (layout.zooKeeper().isPresent()) {
-            return "a ZooKeeper ensemble";
+            return "The cluster has its own ZooKeeper ensemble";
         }
-        return layout.controllers().isPresent() ? "KRaft controllers" : "brokers that are KRaft controllers too";
+        return layout.controllers().isPresent()
+                ? "The cluster has dedicated KRaft controllers"
+                : "The brokers are also KRaft controllers (combined mode)";
     }
 
     /** The lines of a Mermaid diagram. */
@@ -105,7 +110,7 @@ final class ReviewPage {
             brokers.forEach(broker -> lines.add(arrow("bootstrap", inside, broker)));
         }
         if (!outside.isEmpty()) {
-            lines.add("  outside([clients outside])");
+            lines.add("  outside([external clients])");
             brokers.forEach(broker -> lines.add(arrow("outside", outside, broker)));
         }
         for (String from : brokers) {
@@ -162,10 +167,10 @@ final class ReviewPage {
         PodFacts.rolls(page, layout);
         page.itemIf(
                         !layout.cluster().pods().disruptionBudgets(),
-                        "There are no PodDisruptionBudgets: node drains may stop all pods of a role at once.")
+                        "There are no PodDisruptionBudgets, so node drains may stop all pods of a StatefulSet at once.")
                 .itemIf(
                         layout.cluster().namespace().created(),
-                        "The Namespace is part of these manifests: deleting them deletes every claim in it.");
+                        "These manifests include the Namespace. `kubectl delete -k .` therefore deletes every PersistentVolumeClaim in the Namespace.");
     }
 
     private static String pods(PodGroup<?> group) {

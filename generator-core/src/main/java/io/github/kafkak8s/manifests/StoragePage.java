@@ -33,60 +33,62 @@ final class StoragePage {
             }
         }
         RetentionTime.of(layout)
-                .ifPresent(kept -> page.item("Kafka deletes records after " + kept.timeText()
-                        + ", however full the disks are. See [Full disks](OPERATIONS.md#full-disks)."));
+                .ifPresent(kept -> page.item("Kafka keeps records for " + kept.timeText()
+                        + ", even if the disks fill up. See [Full disks](OPERATIONS.md#full-disks)."));
         for (StorageClass one : layout.cluster().storageClasses()) {
-            page.item("The StorageClass `" + one.name() + "` of `" + one.provisioner()
-                    + "` is part of these manifests and belongs to the whole Kubernetes cluster. A volume whose claim is"
-                    + " deleted is "
+            page.item("These manifests include the cluster-wide StorageClass `" + one.name()
+                    + "`, with the provisioner `" + one.provisioner()
+                    + "`. When you delete a claim, Kubernetes "
                     + (one.reclaimPolicy() == StorageClass.ReclaimPolicy.RETAIN
-                            ? "kept, with its records, until somebody deletes it."
-                            : "deleted, too."));
+                            ? "keeps its volume and records until you delete the volume."
+                            : "also deletes its volume."));
         }
     }
 
     private static String volume(PodSet podSet, DataVolume data) {
         if (data.volume() instanceof Claim claim) {
-            return claim(claim) + "; they are " + kept(podSet);
+            return claim(claim) + ". " + kept(podSet);
         }
         if (data.volume() instanceof ExistingClaim existing) {
-            return "the claim `" + existing.claimName() + "`, which must exist in the namespace; it is never deleted";
+            return "uses the PersistentVolumeClaim `" + existing.claimName()
+                    + "`, which must already exist in the namespace. The claim is never deleted";
         }
         if (data.volume() instanceof HostPathVolumes hostPath) {
-            return "directories of the node, for " + hostPath.size() + " each: `"
-                    + String.join("`, `", hostPath.paths()) + "`; their claims are " + kept(podSet);
+            return "each pod has a PersistentVolumeClaim of " + hostPath.size() + " for a directory on the node (`"
+                    + String.join("`, `", hostPath.paths()) + "`). " + kept(podSet);
         }
         if (data.volume() instanceof LocalVolumes local) {
-            return "disks of nodes, for " + local.size() + " each: "
+            return "each pod has a PersistentVolumeClaim of " + local.size() + " for a local disk ("
                     + local.disks().stream()
-                            .map(disk -> "`" + disk.path() + "` of `" + disk.node() + "`")
+                            .map(disk -> "`" + disk.path() + "` on `" + disk.node() + "`")
                             .collect(Collectors.joining(", "))
-                    + "; a pod runs on the node of its disk only, and their claims are " + kept(podSet);
+                    + "). A pod runs only on the node with its disk. " + kept(podSet);
         }
         return emptyDir(podSet, data, (EmptyDir) data.volume());
     }
 
     private static String claim(Claim claim) {
         boolean without = claim.storageClass().filter(String::isEmpty).isPresent();
-        String text = "claims of " + claim.size()
+        String text = "each pod has a PersistentVolumeClaim of " + claim.size()
                 + claim.template()
-                        .map(original -> ", grown from " + original + ",")
+                        .map(original -> " (expanded from " + original + ")")
                         .orElse("")
                 + (without
-                        ? " without a class"
+                        ? " without a StorageClass"
                         : claim.storageClass()
-                                .map(name -> " of the class `" + name + "`")
-                                .orElse(" of the default class"));
+                                .map(name -> " with the StorageClass `" + name + "`")
+                                .orElse(" with the default StorageClass"));
         if (!claim.selector().isEmpty()) {
             text += claim.selector().entrySet().stream()
                     .map(label -> "`" + label.getKey() + "=" + label.getValue() + "`")
-                    .collect(Collectors.joining(", ", " for volumes with ", ""));
+                    .collect(Collectors.joining(", ", ". The claims select volumes labelled ", ""));
         }
         if (without) {
-            text += ", whose volumes somebody must make";
+            text += ". You must create the PersistentVolumes yourself";
         }
         if (claim.made() == Claim.Made.BY_MANIFESTS) {
-            text += ". They are part of these manifests: `kubectl delete -k .` deletes them, Argo CD and Flux do not";
+            text +=
+                    ". The claims are part of these manifests, so `kubectl delete -k .` deletes them. Argo CD and Flux do not delete them";
         }
         return text;
     }
@@ -95,44 +97,41 @@ final class StoragePage {
     private static String kept(PodSet podSet) {
         ClaimRetention retention = podSet.group().pods().claimRetention();
         if (retention.equals(ClaimRetention.KEPT)) {
-            return "kept when pods or the StatefulSet are deleted"
-                    + (podSet.cluster().namespace().created() ? ", but not when the Namespace is" : "");
+            return "The claims are kept when you delete pods or the StatefulSet"
+                    + (podSet.cluster().namespace().created() ? ", but not when you delete the Namespace" : "");
         }
         if (retention.whenDeleted() == Policy.RETAIN) {
-            return "kept when the StatefulSet goes, but **a scale-in deletes those of the pods that go, and their data**";
+            return "The claims are kept when you delete the StatefulSet, but **scaling down deletes the claims and data of the removed pods**";
         }
-        return "**deleted with the StatefulSet, and all data with them**"
+        return "**Deleting the StatefulSet deletes the claims and all their data**"
                 + (retention.whenScaled() == Policy.RETAIN
-                        ? "; a scale-in keeps them"
-                        : ", **and by a scale-in those of the pods that go**");
+                        ? ". Scaling down keeps the claims"
+                        : ". **Scaling down deletes the claims and data of the removed pods**");
     }
 
     private static String emptyDir(PodSet podSet, DataVolume data, EmptyDir emptyDir) {
         boolean disk = emptyDir.medium() == EmptyDir.Medium.DISK;
         // The kubelet makes a tmpfs as large as the limit: what is full there is a failed write.
         boolean evicted = disk && emptyDir.sizeLimit().isPresent();
-        String text = "emptyDir"
+        String text = "each pod has an emptyDir"
                 + emptyDir.sizeLimit().map(limit -> " of at most " + limit).orElse("")
-                + (disk ? " on the node's own disk; " : " in the memory of the node; ");
+                + (disk ? " on the node's disk. " : " in the node's memory. ")
+                + (evicted ? "Kubernetes evicts a pod that exceeds this limit. " : "") + "A pod that is "
+                + (evicted ? "evicted, " : "") + "deleted or moved ";
         if (data.name().equals(DataVolume.METADATA) && !podSet.isQuorum()) {
-            return text + (evicted ? "a pod that writes more is evicted; " : "")
-                    + "a pod that is deleted or moved gets the metadata again from the controllers";
+            return text + "fetches the metadata from the controllers again";
         }
-        return text
-                + (evicted ? "a pod that writes more is evicted and loses its data; " : "")
-                + "a pod that is deleted or moved loses "
-                + (evicted ? "it, too" : "its data")
-                + (emptyDir.dataLossAccepted() ? ", which was accepted" : "");
+        return text + "loses its data" + (emptyDir.dataLossAccepted() ? ". The description accepts this loss" : "");
     }
 
     private static void oneNode(Page page, PodSet podSet) {
         String lost = podSet.kind() != PodSet.Kind.BROKER
                 ? "all metadata"
-                : podSet.cluster().brokerPools().isEmpty() ? "all copies" : "all copies on these brokers";
+                : podSet.cluster().brokerPools().isEmpty() ? "all replicas" : "all replicas on these brokers";
         page.itemIf(
                 podSet.group().count() > 1
                         && DataVolume.ofRecords(podSet).get(0).volume() instanceof HostPathVolumes,
-                "All `" + podSet.name() + "` pods are on one node: its loss is the loss of " + lost + ".");
+                "All `" + podSet.name() + "` pods run on one node. If you lose that node, you lose " + lost + ".");
     }
 
     private static void jbod(Page page, PodSet podSet, List<DataVolume> volumes) {
@@ -141,9 +140,9 @@ final class StoragePage {
                 : volumes.get(0).name();
         page.item("`" + podSet.name() + "` spreads partitions over "
                 + DataVolume.ofRecords(podSet).size()
-                + " volumes. When one fails, the broker goes on with the others"
+                + " volumes. If a volume fails, the broker continues with the remaining volumes"
                 + (podSet.layout().isWithKRaft()
-                        ? ", unless it is `" + metadata + "`, which has the metadata log."
+                        ? ". The exception is `" + metadata + "`, which holds the metadata log."
                         : "."));
     }
 }

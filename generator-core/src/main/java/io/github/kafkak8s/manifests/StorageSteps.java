@@ -32,9 +32,11 @@ final class StorageSteps {
 
     private static void directories(Page page, PodSet podSet, String paths) {
         PodSecurity security = podSet.group().pods().security();
-        page.text("On the node, make the directories of `" + podSet.name()
-                        + "`. Kubernetes changes neither their owner nor their group"
-                        + (security.user().isEmpty() ? "; the platform's range of the namespace says which user" : "")
+        page.text("Create the directories for `" + podSet.name()
+                        + "` on the node. Set their owner and group yourself, because Kubernetes does not"
+                        + (security.user().isEmpty()
+                                ? ". Take the user from the range of IDs that your platform assigns to the namespace"
+                                : "")
                         + ":")
                 .commands(
                         "sudo mkdir -p " + paths,
@@ -46,14 +48,15 @@ final class StorageSteps {
         SortedMap<String, List<String>> byNode = new TreeMap<>();
         disks.forEach(disk ->
                 byNode.computeIfAbsent(disk.node(), node -> new ArrayList<>()).add(disk.path()));
-        page.text("Mount the disks of `" + podSet.name() + "` on their nodes. "
-                + podSet.group()
-                        .pods()
-                        .security()
-                        .fsGroup()
-                        .map(group -> "Kubernetes makes them writable for the group " + group + " (`fsGroup`)")
-                        .orElse("They must be writable for the group that the platform gives the pods")
-                + "; a path that is missing keeps the pod in `ContainerCreating`, with an event that names it:");
+        page.text(
+                "Mount the disks of `" + podSet.name() + "` on their nodes. "
+                        + podSet.group()
+                                .pods()
+                                .security()
+                                .fsGroup()
+                                .map(group -> "Kubernetes makes them writable for the group " + group + " (`fsGroup`)")
+                                .orElse("They must be writable for the group that your platform assigns to the pods")
+                        + ". If a path is missing, the pod stays in `ContainerCreating`, and an event names the path. The paths on each node are:");
         byNode.forEach((node, paths) -> page.item("`" + node + "`: `" + String.join("`, `", paths) + "`"));
     }
 
@@ -62,11 +65,11 @@ final class StorageSteps {
         if (DataVolume.of(cluster).stream().noneMatch(DataVolume::isGrown)) {
             return;
         }
-        page.section("How claims grow")
+        page.section("Expand the volumes")
                 .text("""
-                        The StatefulSet's claim template keeps its original size, since it is immutable; the claims of these manifests ask
-                        for the new one. Their StorageClass must have `allowVolumeExpansion: true`. The StatefulSet's controller made
-                        these claims and owns their size, so the first time, take it over:
+                        The claims in these manifests request the new size. The StatefulSet's claim template is immutable and keeps the original size.
+                        The StorageClass must have `allowVolumeExpansion: true`. The StatefulSet controller created the claims and owns their size field,
+                        so add `--force-conflicts` the first time you apply the new size:
                         """)
                 .commands(
                         "kubectl apply --server-side --force-conflicts -k .",
@@ -74,8 +77,8 @@ final class StorageSteps {
                                 + cluster.name())
                 .text("""
                         With the chart, use `helm upgrade --take-ownership`, which needs Helm 3.17 or newer. With Helm 4, also add
-                        `--server-side=true --force-conflicts`. The claims have grown when their `CAPACITY` says so; some drivers wait for a
-                        restart of the pod. Keep `grownFrom` for as long as the StatefulSet exists.
+                        `--server-side=true --force-conflicts`. The expansion is complete when `CAPACITY` shows the new size. Some storage drivers
+                        expand a volume only when its pod restarts. Keep `grownFrom` for as long as the StatefulSet exists.
                         """);
     }
 }

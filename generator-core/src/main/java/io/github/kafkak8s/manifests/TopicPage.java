@@ -23,10 +23,10 @@ final class TopicPage {
     private static final Map<Use, String> MAY = Map.of(
             Use.CONSUMES, "read",
             Use.PRODUCES, "write",
-            Use.DESCRIBES, "see",
-            Use.OWNS, "do everything with",
-            Use.GROUPS, "use the groups",
-            Use.TRANSACTIONAL_IDS, "use the transactional ids");
+            Use.DESCRIBES, "describe",
+            Use.OWNS, "full access to",
+            Use.GROUPS, "use the consumer groups",
+            Use.TRANSACTIONAL_IDS, "use the transactional IDs");
 
     private TopicPage() {}
 
@@ -34,8 +34,8 @@ final class TopicPage {
     static void replication(Page page, Layout layout) {
         Map<String, String> settings = ServerProperties.replication(layout.cluster());
         String minimum = settings.get("min.insync.replicas");
-        String topics = "New topics: replication factor " + settings.get("default.replication.factor")
-                + ", `min.insync.replicas` " + minimum + ".";
+        String topics = "By default, new topics have replication factor " + settings.get("default.replication.factor")
+                + " and `min.insync.replicas` " + minimum + ".";
         if (!layout.cluster().version().keepsFirstMinInsync()) {
             page.item(topics);
             return;
@@ -43,8 +43,8 @@ final class TopicPage {
         PodSet brokers = layout.brokers();
         page.item(topics + " "
                 + """
-                Kafka stores `min.insync.replicas` at the first start of the cluster, or when its features are upgraded to 4.1 or newer.
-                  If you change it later, also run:
+                Kafka stores `min.insync.replicas` when the cluster first starts, or when you upgrade its features to 4.1 or newer.
+                  If you change the setting later, also run:
 
                   ```sh
                   kubectl -n %s exec %s -- %s \\
@@ -66,23 +66,29 @@ final class TopicPage {
         applications(page, layout);
         String kubectl = "kubectl -n " + layout.cluster().namespace().name() + " ";
         page.text(
-                        "A Job makes them when something here has changed. It fails if a topic has more partitions or other replicas than described, and\n"
-                                + "changes neither. Its program is `" + ProgramJar.PROVISIONER.file()
-                                + "` in the ConfigMap `"
-                                + ProvisioningPods.program(layout) + "`, SHA-256 `" + ProgramJar.PROVISIONER.sha256()
-                                + "`.")
+                        "After each change, a Job updates Kafka to match this section. If a topic has more partitions than described, or a different\n"
+                                + "replication factor, the Job fails and changes neither. The Job runs `"
+                                + ProgramJar.PROVISIONER.file()
+                                + "` from the ConfigMap `"
+                                + ProvisioningPods.program(layout) + "` (SHA-256 `" + ProgramJar.PROVISIONER.sha256()
+                                + "`).")
                 .commands(
-                        kubectl + "logs -l " + jobs(layout) + " --tail=-1   # what it did",
+                        kubectl + "logs -l " + jobs(layout) + " --tail=-1   # shows what the Job did",
                         kubectl + "create job compare-$(date +%s) --from=cronjob/"
-                                + layout.cluster().name() + "-verify   # fails if the cluster differs from this");
+                                + layout.cluster().name()
+                                + "-verify   # this Job fails if Kafka differs from the description");
     }
 
-    /** Deletes finished Jobs: Kubernetes does not run a Job again that has the same name. */
-    static List<String> beforeApply(Layout layout) {
-        return layout.isProvisioned()
-                ? List.of("kubectl -n " + layout.cluster().namespace().name() + " delete job --ignore-not-found -l "
-                        + jobs(layout) + "   # so that it runs again")
-                : List.of();
+    /** When to delete finished Jobs: Kubernetes runs a Job of one name once, and the name has a digest of the Job before its decorations. */
+    static void runAgain(Page page, Layout layout) {
+        if (layout.isProvisioned()) {
+            page.text("""
+                    Each Job's name contains a hash of its content, so a changed description starts a new Job. You usually do not need to delete old Jobs.
+                    If you rerun the same description, return to an earlier one, or change a Job's decorations, delete the old Jobs before you apply:
+                    """)
+                    .commands("kubectl -n " + layout.cluster().namespace().name() + " delete job --ignore-not-found -l "
+                            + jobs(layout));
+        }
     }
 
     private static String jobs(Layout layout) {
@@ -93,7 +99,7 @@ final class TopicPage {
     private static void topics(Page page, Layout layout) {
         List<Topic> topics = layout.cluster().provisioning().topics();
         if (!topics.isEmpty()) {
-            page.table("Topic", "Partitions", "Copies", "Settings");
+            page.table("Topic", "Partitions", "Replication factor", "Settings");
         }
         for (Topic topic : topics) {
             if (topic.isDeleted()) {
@@ -109,7 +115,7 @@ final class TopicPage {
                         topic.partitions().map(String::valueOf).orElse("default"),
                         topic.replicationFactor()
                                 .map(String::valueOf)
-                                .orElse("default, now " + TopicFiles.copies(layout, topic)),
+                                .orElse("default (" + TopicFiles.copies(layout, topic) + ")"),
                         settings.entrySet().stream()
                                 .map(setting -> "`" + setting.getKey() + "` "
                                         + setting.getValue().replace("|", "\\|"))
@@ -120,15 +126,15 @@ final class TopicPage {
 
     private static void applications(Page page, Layout layout) {
         if (!layout.logins().isEmpty()) {
-            page.table("Application", "User", "May", "Secret");
+            page.table("Application", "User", "Permissions", "Secret");
         }
         for (Login login : layout.logins()) {
             page.row(
                     login.application().name(),
                     login.user()
                             .map(user -> "`" + user.replace("|", "\\|") + "`")
-                            .orElse("none: nobody logs in"),
-                    layout.hasAcls() && login.user().isPresent() ? rights(login) : "do everything",
+                            .orElse("none (no authentication)"),
+                    layout.hasAcls() && login.user().isPresent() ? rights(login) : "full access",
                     "`" + login.secret() + "`");
         }
     }

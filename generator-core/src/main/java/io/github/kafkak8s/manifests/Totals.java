@@ -25,14 +25,14 @@ final class Totals {
 
     /** A table with one row for each StatefulSet or what else has pods, and their sum. */
     static void table(Page page, KafkaCluster cluster, List<Workload> workloads, ResourceSet resources) {
-        page.table("StatefulSet", "pods", "CPU request each", "memory each", "claims each");
+        page.table("Workload", "Pods", "CPU request per pod", "Memory per pod", "Persistent storage per pod");
         Totals total = new Totals();
         for (Workload workload : workloads) {
             // How many pods a DaemonSet has is up to the nodes.
             int pods = workload.pods().orElse(0);
             Totals one = new Totals();
             one.addPod(workload, 0, resources);
-            one.row(page, workload.title(), workload.pods().isPresent() ? "" + pods : "one a node");
+            one.row(page, workload.title(), workload.pods().isPresent() ? "" + pods : "one per node");
             for (int pod = 0; pod < pods; pod++) {
                 total.addPod(workload, pod, resources);
             }

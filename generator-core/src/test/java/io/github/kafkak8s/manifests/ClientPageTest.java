@@ -23,9 +23,9 @@ class ClientPageTest {
 
     @Test
     void connectionsToZooKeeper() {
-        assertThat(page(ZooKeeper.ensemble(3))).contains("has the certificates of the brokers.", OPEN);
+        assertThat(page(ZooKeeper.ensemble(3))).contains("contains the certificates of the brokers.", OPEN);
         assertThat(page(ZooKeeper.ensemble(3).mutualTls()))
-                .contains("has the certificates of brokers and ZooKeeper servers.")
+                .contains("contains the certificates of brokers and ZooKeeper servers.")
                 .doesNotContain(OPEN);
     }
 }

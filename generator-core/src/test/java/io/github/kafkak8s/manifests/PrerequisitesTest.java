@@ -55,7 +55,7 @@ class PrerequisitesTest {
                         - in the namespace `kafka`, which must exist first: ConfigMap `region`, Secret `registry`, Secret `shipping-keys`, Secret `tokens`
                         - in the Kubernetes cluster: PriorityClass `high`, RuntimeClass `gvisor`, StorageClass `ssd`, scheduler `packing`
 
-                        ## How to apply
+                        ## Apply the manifests
                         """);
     }
 
@@ -113,9 +113,9 @@ class PrerequisitesTest {
         KafkaCluster near = cluster.coordination(ZooKeeper.external("zookeeper:2181"));
 
         assertThat(page(cluster.coordination(ZooKeeper.external("zk.example.com:2181/kafka"))))
-                .contains("- ZooKeeper, which answers at `zk.example.com:2181/kafka`\n");
+                .contains("- a running ZooKeeper at `zk.example.com:2181/kafka`\n");
         assertThat(page(near.namespace("kafka")))
-                .contains("`zookeeper:2181`; a name without dots is a Service of the namespace `kafka`\n");
+                .contains("`zookeeper:2181`; a host name without dots refers to a Service in the namespace `kafka`\n");
         assertThat(page(near.namespace(Namespace.created("kafka"))))
                 .contains("namespace `kafka`, where pods must satisfy Pod Security `restricted`\n");
     }

@@ -16,9 +16,9 @@ class ReplicationTest {
     @Test
     void theCommandHasAllNamesFilledIn() {
         assertThat(facts(GROWN)).isEqualTo("""
-                - New topics: replication factor 3, `min.insync.replicas` 2. Kafka stores `min.insync.replicas` at \
-                the first start of the cluster, or when its features are upgraded to 4.1 or newer.
-                  If you change it later, also run:
+                - By default, new topics have replication factor 3 and `min.insync.replicas` 2. Kafka stores `min.insync.replicas` \
+                when the cluster first starts, or when you upgrade its features to 4.1 or newer.
+                  If you change the setting later, also run:
 
                   ```sh
                   kubectl -n kafka exec shop-broker-0 -- /opt/kafka/bin/kafka-configs.sh \\
@@ -37,7 +37,7 @@ class ReplicationTest {
     @Test
     void olderVersionsReadTheFile() {
         assertThat(facts(GROWN.version(KafkaVersion.V4_0_0)))
-                .isEqualTo("- New topics: replication factor 3, `min.insync.replicas` 2.\n");
+                .isEqualTo("- By default, new topics have replication factor 3 and `min.insync.replicas` 2.\n");
         assertThat(facts(GROWN.version(KafkaVersion.V4_1_1))).contains("kafka-configs.sh");
     }
 

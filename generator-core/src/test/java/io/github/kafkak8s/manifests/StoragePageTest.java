@@ -24,19 +24,18 @@ class StoragePageTest {
     @Test
     void deletedClaimsAreInBold() {
         assertThat(page(retaining(Policy.RETAIN, Policy.RETAIN)))
-                .contains("they are kept when pods or the StatefulSet are deleted.\n")
+                .contains("The claims are kept when you delete pods or the StatefulSet.\n")
                 .doesNotContain("**");
         assertThat(page(retaining(Policy.RETAIN, Policy.DELETE)))
                 .contains(
-                        "kept when the StatefulSet goes, but **a scale-in deletes those of the pods that go, and their"
-                                + " data**.\n");
+                        "kept when you delete the StatefulSet, but **scaling down deletes the claims and data of the removed pods**.\n");
         assertThat(page(retaining(Policy.DELETE, Policy.RETAIN)))
                 .contains(
-                        "they are **deleted with the StatefulSet, and all data with them**; a scale-in keeps them.\n");
+                        "**Deleting the StatefulSet deletes the claims and all their data**. Scaling down keeps the claims.\n");
         assertThat(page(retaining(Policy.DELETE, Policy.DELETE)))
                 .contains(
-                        "**deleted with the StatefulSet, and all data with them**, **and by a scale-in those of the pods"
-                                + " that go**.\n");
+                        "**Deleting the StatefulSet deletes the claims and all their data**. **Scaling down deletes the claims and"
+                                + " data of the removed pods**.\n");
     }
 
     @Test
@@ -44,15 +43,15 @@ class StoragePageTest {
         assertThat(page(base("grown")))
                 .contains("| `kafka` | 3 | 1 | 2Gi | 250Gi |\n", "| total for `grown` | 6 | 4500m | 9Gi | 753Gi |\n")
                 .contains(
-                        "claims of 250Gi, grown from 100Gi, of the class `ssd`. They are part of these manifests: `kubectl"
-                                + " delete -k .` deletes them, Argo CD and Flux do not;");
+                        "PersistentVolumeClaim of 250Gi (expanded from 100Gi) with the StorageClass `ssd`. The claims are part of"
+                                + " these manifests, so `kubectl delete -k .` deletes them. Argo CD and Flux do not delete them.");
         assertThat(page(base("disks"))).contains("| `disks-broker` | 2 | 1 | 2Gi | 253Gi |\n");
     }
 
     @Test
     void grownClaimsAreTakenOverOnce() {
         assertThat(page(base("grown")))
-                .contains("## How claims grow\n", "kubectl apply --server-side --force-conflicts -k .\n")
+                .contains("## Expand the volumes\n", "kubectl apply --server-side --force-conflicts -k .\n")
                 .contains("With Helm 4, also add\n`--server-side=true --force-conflicts`.");
         assertThat(page(base("classes"))).doesNotContain("--force-conflicts");
     }
@@ -64,14 +63,14 @@ class StoragePageTest {
         assertThat(page(paths)).contains("""
                 ## Before you apply
 
-                On the node, make the directories of `paths-broker`. Kubernetes changes neither their owner nor their group:
+                Create the directories for `paths-broker` on the node. Set their owner and group yourself, because Kubernetes does not:
 
                 ```sh
                 sudo mkdir -p /data/kafka-0 /data/kafka-1 /data/kafka-2
                 sudo chown 1000:1000 /data/kafka-0 /data/kafka-1 /data/kafka-2
                 ```
 
-                ## How to apply
+                ## Apply the manifests
                 """);
         assertThat(page(paths.brokers(paths.brokers().security(PodSecurity.of(1001, 0)))))
                 .contains("sudo chown 1001:0 /data/kafka-0");
@@ -80,7 +79,7 @@ class StoragePageTest {
     @Test
     void whatStaysOfStaticVolumesIsDeletedByHand() {
         assertThat(page(base("disks"))).contains("- `node-2`: `/mnt/disks/a`\n").endsWith("""
-                        `kubectl delete -k .` also deletes the PersistentVolumes, and waits until their claims are gone:
+                        `kubectl delete -k .` also deletes the PersistentVolumes. The command waits until you delete their claims:
 
                         ```sh
                         kubectl -n kafka delete pvc data-disks-controller-0 data-disks-controller-1 data-disks-controller-2
@@ -88,14 +87,14 @@ class StoragePageTest {
 
                         The records stay on the nodes.
 
-                        Where only the namespace `kafka` or the claims are deleted, the volumes stay `Released`, and nobody else gets them. To
-                        delete them, too:
+                        If you delete only the namespace `kafka` or the claims, the volumes stay `Released`, and no other claim can bind to them.
+                        To delete the volumes:
 
                         ```sh
                         kubectl delete pv ns-kafka-pv.data-disks-controller-0 ns-kafka-pv.data-disks-controller-1 ns-kafka-pv.data-disks-controller-2
                         ```
 
-                        Or to let the same pod use one again, with its records:
+                        To let the same pod reuse a volume and its records instead:
 
                         ```sh
                         kubectl patch pv ns-kafka-pv.data-disks-controller-0 --type json -p '[{"op": "remove", "path": "/spec/claimRef/uid"}]'
@@ -106,15 +105,16 @@ class StoragePageTest {
     @Test
     void aGeneratedNamespaceTakesTheClaimsOfStaticVolumesWithIt() {
         assertThat(page(base("disks").namespace(Namespace.created("disks"))))
-                .contains("and with the Namespace their claims. They wait until those are gone.")
+                .contains(
+                        "and the Namespace, which contains their claims. Kubernetes removes the volumes only after the claims.")
                 .doesNotContain("delete pvc");
     }
 
     @Test
     void directoriesOfOneNodeAreLostWithIt() {
         assertThat(page(base("paths")))
-                .contains("- All `paths-broker` pods are on one node: its loss is the loss of all copies.\n");
-        assertThat(page(base("disks"))).doesNotContain("are on one node");
+                .contains("- All `paths-broker` pods run on one node. If you lose that node, you lose all replicas.\n");
+        assertThat(page(base("disks"))).doesNotContain("run on one node");
     }
 
     @Test
@@ -123,43 +123,43 @@ class StoragePageTest {
 
         assertThat(page(dedicated(Brokers.of(3).storage(limited))))
                 .contains(
-                        "emptyDir of at most 400Gi on the node's own disk; a pod that writes more is evicted and loses its"
-                                + " data; a pod that is deleted or moved loses it, too.\n");
+                        "emptyDir of at most 400Gi on the node's disk. Kubernetes evicts a pod that exceeds this limit."
+                                + " A pod that is evicted, deleted or moved loses its data.\n");
         assertThat(page(dedicated(Brokers.of(3).storage(Storage.emptyDir()))))
-                .contains("emptyDir on the node's own disk; a pod that is deleted or moved loses its data.\n");
+                .contains("emptyDir on the node's disk. A pod that is deleted or moved loses its data.\n");
         assertThat(page(dedicated(Brokers.of(1)
                         .resources(Resources.of(Cpu.cores(1), Size.gibibytes(8)))
                         .storage(Storage.emptyDir()
                                 .medium(EmptyDir.Medium.MEMORY)
                                 .sizeLimit(Size.gibibytes(1))
                                 .acceptDataLoss()))))
-                .contains(
-                        "emptyDir of at most 1Gi in the memory of the node; a pod that is deleted or moved loses its data,"
-                                + " which was accepted.\n");
+                .contains("emptyDir of at most 1Gi in the node's memory. A pod that is deleted or moved loses its data."
+                        + " The description accepts this loss.\n");
     }
 
     @Test
     void otherPoolsMayHaveCopies() {
         KafkaCluster cluster = dedicated(Brokers.of(3).storage(Storage.emptyDir()));
-        String all = "deleted at once, by a scale-in to 0 or with the StatefulSet, lose everything";
+        String all = "pods at once, by scaling to 0 or deleting the StatefulSet, you lose all their data";
 
         assertThat(page(cluster)).contains(all + ".\n");
         assertThat(page(cluster.brokerPool("bulk", Brokers.of(3).firstNodeId(100))))
-                .contains(all + " of which no other broker has a copy.\n");
+                .contains(all + ". Only replicas on other brokers survive.\n");
     }
 
     @Test
     void theBudgetOfEmptyDirFollowsFromCopiesAndVotes() {
         assertThat(page(base("budget")))
-                .contains("- The description demands that `budget-broker` survives the loss of 2 pods at once.\n")
+                .contains("- The description requires `budget-broker` to survive the loss of 2 pods at once.\n")
                 .contains(
-                        "New topics have 3 copies of each record. While all are in sync, records survive the loss of any 2 pods"
-                                + " at once. Topics created with fewer copies survive less.\n")
-                .contains("sure to be on 1 broker (`min.insync.replicas`)")
-                .contains("go on while up to 2 of 3 copies are away.\n")
-                .contains("No two pods of `budget-broker` share a node: a lost node is one lost pod.\n")
+                        "New topics have 3 replicas. If all replicas are in sync, records survive the loss of any 2 pods"
+                                + " at once. Topics with fewer replicas tolerate fewer losses.\n")
+                .contains("is on at least 1 broker (`min.insync.replicas`)")
+                .contains("can write with up to 2 of 3 replicas down.\n")
                 .contains(
-                        "Of the 3 pods of `budget-controller`, 2 must keep their metadata. 1 pod may be lost at a time")
+                        "Each `budget-broker` pod runs on a different node, so a node failure affects only one of them.\n")
+                .contains("2 of the 3 `budget-controller` pods must keep their metadata. You can lose 1 pod at a time")
+                .contains("empties one pod after another, and continues when the new pod is in sync.")
                 .contains("patch statefulset budget-broker -p"
                         + " '{\"spec\":{\"updateStrategy\":{\"rollingUpdate\":{\"partition\":4}}}}'");
     }
@@ -171,11 +171,10 @@ class StoragePageTest {
                 page(dedicated(Brokers.of(5).storage(Storage.emptyDir()).config(c -> c.defaultReplicationFactor(2))));
 
         assertThat(page)
-                .contains(
-                        "New topics have 2 copies of each record. While all are in sync, records survive the loss of any one"
-                                + " pod.")
-                .contains("-broker` may share a node: one lost node can take several, with all copies of a record")
-                .doesNotContain("The description demands");
+                .contains("New topics have 2 replicas. If all replicas are in sync, records survive the loss of any one"
+                        + " pod.")
+                .contains("-broker` pods may share a node, so one node failure can affect all replicas of a partition")
+                .doesNotContain("The description requires");
     }
 
     /** Three copies of each record are of no use without two of three controllers. */
@@ -184,21 +183,33 @@ class StoragePageTest {
         KafkaCluster combined =
                 KafkaCluster.named("budget").brokers(Brokers.of(3).storage(Storage.claim(Size.gibibytes(10))));
 
-        assertThat(page(combined)).contains("New topics have 3 copies of each record: 1 disk can be lost.");
+        assertThat(page(combined)).contains("New topics have 3 replicas. You can lose 1 disk without losing data.");
         assertThat(page(combined.coordination(KRaft.dedicated(3))))
-                .contains("3 copies of each record: while all are in sync, 2 disks can be lost, and 1 disk otherwise.");
+                .contains(
+                        "3 replicas. If all replicas are in sync, you can lose 2 disks without losing data. Otherwise, you can safely lose only 1 disk.");
+    }
+
+    /** With two of three controllers down, no replica leaves the ISR, and no partition gets a new leader. */
+    @Test
+    void combinedNodesThatAreDownCostVotes() {
+        KafkaCluster combined =
+                KafkaCluster.named("budget").brokers(Brokers.of(3).config(c -> c.minInsyncReplicas(1)));
+
+        assertThat(page(combined)).contains("- One broker can be down, and producers");
+        assertThat(page(combined.coordination(KRaft.dedicated(3))))
+                .contains("- 2 brokers can be down at once, and producers");
     }
 
     @Test
     void acceptedLossNeedsNoBudget() {
         assertThat(page(dedicated(Brokers.of(1).storage(Storage.emptyDir().acceptDataLoss()))))
-                .doesNotContain("## What lost nodes cost");
+                .doesNotContain("## Data loss with emptyDir");
     }
 
     @Test
     void withoutSuchStorageNothingIsSaidAboutIt() {
         assertThat(page(retaining(Policy.RETAIN, Policy.RETAIN)))
-                .doesNotContain("## What lost nodes", "## Before you apply", "## How claims grow");
+                .doesNotContain("## Data loss", "## Before you apply", "## Expand the volumes");
     }
 
     @Test
@@ -207,7 +218,7 @@ class StoragePageTest {
                 kubectl delete -k .
                 ```
 
-                The claims of `orders-controller`, `orders-broker` stay, with their data. To delete them, too:
+                The claims of `orders-controller`, `orders-broker` are kept, with their data. To delete these claims:
 
                 ```sh
                 kubectl -n kafka delete pvc -l app.kubernetes.io/instance=orders,app.kubernetes.io/name=kafka
@@ -218,17 +229,17 @@ class StoragePageTest {
     /** The warning stands beside the command that deletes. */
     @Test
     void whatIsLostWithTheClusterIsSaid() {
-        String lost = "kubectl delete -k .\n```\n\nCaution: this also deletes\n\n";
+        String lost = "kubectl delete -k .\n```\n\nCaution: this command also deletes the following.\n\n";
         KafkaCluster orders = KafkaCluster.named("orders");
         KafkaCluster deleted = orders.brokers(Brokers.of(3).claimRetention(Policy.DELETE, Policy.RETAIN));
 
-        assertThat(page(deleted)).endsWith(lost + "- all data of `orders-broker`\n");
+        assertThat(page(deleted)).endsWith(lost + "- All data of `orders-broker`\n");
         assertThat(page(orders.namespace(Namespace.created("kafka"))))
                 .endsWith(
                         lost
-                                + "- the Namespace `kafka` with everything in it, other clusters too\n- all data of `orders-broker`\n");
+                                + "- The Namespace `kafka` and everything in it, including other Kafka clusters\n- All data of `orders-broker`\n");
         assertThat(page(dedicated(Brokers.of(3).storage(Storage.emptyDir()))))
-                .contains(lost + "- all data of `orders-broker`\n\nThe claims of `orders-controller` stay")
+                .contains(lost + "- All data of `orders-broker`\n\nThe claims of `orders-controller` are kept")
                 .contains("delete them before you install this cluster again:");
     }
 
@@ -241,8 +252,8 @@ class StoragePageTest {
                 .brokers(Brokers.of(3).storage(Storage.claim(Size.gibibytes(1)).storageClass("ssd")));
 
         assertThat(page(cluster))
-                .contains("- the StorageClass `ssd`, which other applications may use, too\n")
-                .doesNotContain("all data of")
+                .contains("- The StorageClass `ssd`, which other applications may be using\n")
+                .doesNotContain("All data of")
                 .endsWith("until you delete them. `kubectl get pv` lists them.\n");
     }
 

@@ -30,11 +30,33 @@ class TopicPageTest {
                         .applications(
                                 Application.named("billing").consumes("orders").owns("billing-*"))))
                 .contains(
-                        "| `orders` | 3 | default, now 3 | `min.insync.replicas` 1 |",
+                        "| `orders` | 3 | default (3) | `min.insync.replicas` 1 |",
                         "| `old` | **deleted, with all records** | | |",
-                        "| billing | `billing` | read `orders`; do everything with `billing-*`; use the groups `billing` | `billing-kafka-credentials` |",
+                        "| billing | `billing` | read `orders`; full access to `billing-*`; use the consumer groups `billing` | `billing-kafka-credentials` |",
                         "delete job --ignore-not-found -l app.kubernetes.io/instance=shop,app.kubernetes.io/component=topics");
         assertThat(page(KafkaCluster.named("shop"))).doesNotContain("Topic", "delete job");
+    }
+
+    /** Users of kubectl need not delete the Job before a change: its name follows the description. */
+    @Test
+    void aChangeNeedsNoDeletionOfTheJob() {
+        String job = "70-job-shop-topics.yaml";
+        assertThat(jobName(
+                        Generator.manifests(CLUSTER.topics(Topic.named("orders").partitions(3)))
+                                .get(job)))
+                .isNotEqualTo(jobName(
+                        Generator.manifests(CLUSTER.topics(Topic.named("orders").partitions(6)))
+                                .get(job)));
+        assertThat(page(CLUSTER))
+                .contains("# unless it exists\nkubectl apply --server-side -k .\n```\n")
+                .contains("If you rerun the same description, return to an earlier one");
+    }
+
+    private static String jobName(String manifest) {
+        return manifest.lines()
+                .filter(line -> line.startsWith("  name: "))
+                .findFirst()
+                .orElseThrow();
     }
 
     @Test
