@@ -34,41 +34,40 @@ final class AddedObjects {
         String name = object.getMetadata() == null ? null : object.getMetadata().getName();
         if (Objects.toString(kind, "").isBlank()
                 || Objects.toString(object.getApiVersion(), "").isBlank()) {
-            return Optional.of("is an object without kind or apiVersion. Give it both.");
+            return Optional.of("has no kind or no apiVersion. Set both.");
         }
         if (!KIND.matcher(kind).matches()) {
-            return Optional.of("kind: \"" + kind
-                    + "\" is not a valid name of a kind: letters and digits, starting with a letter.");
+            return Optional.of(
+                    "kind: \"" + kind + "\" is not a valid kind. Use letters and digits, starting with a letter.");
         }
         if (name == null || !NAME.matcher(name).matches()) {
             return Optional.of(
-                    "metadata.name: \"" + name + "\" is not a valid name of an object: at most 253 lower-case letters,"
+                    "metadata.name: \"" + name + "\" is not a valid object name. Use at most 253 lower-case letters,"
                             + " digits, \"-\", \".\" and \":\", starting and ending with a letter or digit.");
         }
         if (kind.equals("List") || kind.equals("SecretList")) {
-            return Optional.of("is a list of objects. Add each of them.");
+            return Optional.of("is a list of objects. Add each object separately.");
         }
         if (kind.equals("Secret")) {
             return Optional.of(
-                    "is a Secret, and no secret passes through the description: it would be committed. Create"
-                            + " it in Kubernetes, and name it where it is used.");
+                    "is a Secret, and would end up in Git. Create the Secret in Kubernetes, and refer to it by name.");
         }
         if (kind.equals("Namespace")) {
-            return Optional.of(
-                    "is a Namespace, which no chart has. Use .namespace(Namespace.created(…)) for the cluster's.");
+            return Optional.of("is a Namespace, which the chart cannot contain. To create the cluster's namespace, use"
+                    + " .namespace(Namespace.created(…)).");
         }
         Part tree = new Part(Yaml.tree(object));
         Part data = kind.equals("ConfigMap") ? tree.at("data") : new Part(null);
         for (String key : data.keys()) {
             if (!DATA.matcher(key).matches()) {
                 return Optional.of("data[" + key
-                        + "]: is not a valid key: at most 253 letters, digits, \"-\", \"_\" and \".\", but not \"..\" at the"
-                        + " start.");
+                        + "]: is not a valid key. Use at most 253 letters, digits, \"-\", \"_\" and \".\", and do not start with"
+                        + " \"..\".");
             }
             if (Secrets.isVariable(key, data.at(key).text())) {
                 return Optional.of("data[" + key
-                        + "]: looks like it has a secret, and no secret passes through the description. Create a Secret in"
-                        + " Kubernetes, and name it where it is used.");
+                        + "]: seems to contain a secret, which would end up in Git. Store it in a Kubernetes Secret,"
+                        + " and refer to the Secret by name.");
             }
         }
         // An autoscaler of Kubernetes or of KEDA. Others, such as a VerticalPodAutoscaler, remove no pods.
@@ -76,8 +75,8 @@ final class AddedObjects {
         String scaled = target.at("kind").text() + "/" + target.at("name").text();
         return scaled.startsWith("StatefulSet/") && generated.contains(scaled)
                 ? Optional.of("scales " + scaled
-                        + ", and would stop pods whose data nobody has moved: partitions go offline. Remove it, and change the"
-                        + " number of pods in the description.")
+                        + ", and would stop pods without moving their data, so partitions would go offline. Remove the autoscaler,"
+                        + " and change the number of pods in the description.")
                 : Optional.empty();
     }
 

@@ -4,18 +4,18 @@ import io.github.kafkak8s.model.KafkaCluster;
 import io.github.kafkak8s.model.KafkaClusterDefinition;
 
 /**
- * Implement this instead of {@link KafkaClusterDefinition} where the description cannot say all: the plugin applies the
- * decorations to manifests and chart alike.
+ * Implement this interface instead of {@link KafkaClusterDefinition} if you need something that the description has no option for.
+ * The plugin applies the decorations to both the manifests and the chart.
  */
 public interface DecoratedClusterDefinition extends KafkaClusterDefinition {
 
     /**
-     * What to change in the objects of a cluster, or to add to them.
+     * Returns the changes and additions to the cluster's Kubernetes objects.
      *
-     * <p>Take names and namespace from {@code cluster}: for the chart, it is the description under other names and values,
-     * some hundred times. A name in quotes would be none of a release's.
+     * <p>Take names and the namespace from {@code cluster}, because a hard-coded name does not match other releases of the chart. To
+     * create the chart, the generator calls this method several hundred times with different names and values.
      *
-     * @param cluster what {@link #define} returned, or the same with other values of the chart
+     * @param cluster the result of {@link #define}, or a copy with different chart values
      */
     Decorations decorations(KafkaCluster cluster);
 }

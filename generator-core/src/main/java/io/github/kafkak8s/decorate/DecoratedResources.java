@@ -106,7 +106,8 @@ public final class DecoratedResources {
         if (own == null) {
             throw new InvalidClusterException(
                     cluster,
-                    List.of(new Problem("decorations", "are null. Return Decorations.none() if there are none.")));
+                    List.of(new Problem(
+                            "decorations", "returned null. If you need no decorations, return Decorations.none().")));
         }
         return own;
     }

@@ -75,13 +75,11 @@ final class DecoratedRules {
                         .map(DecorationRun::title)
                         .collect(Collectors.joining(", "));
                 return "finds no " + change.type().getSimpleName()
-                        + change.name()
-                                .map(name -> " of the name \"" + name + "\"")
-                                .orElse("")
-                        + (others.isEmpty() ? ". Remove it." : "; there is " + others + ". Name one of these.");
+                        + change.name().map(name -> " named \"" + name + "\"").orElse("")
+                        + (others.isEmpty() ? ". Remove the decoration." : ". Choose from " + others + ".");
             }
         }
-        return "has no effect on any object. What it sets is so already, or is a volumeClaimTemplate, which nobody can"
-                + " change. Remove it.";
+        return "has no effect on any object. The fields already have these values, or belong to volumeClaimTemplates,"
+                + " which decorations cannot change. Remove the decoration.";
     }
 }

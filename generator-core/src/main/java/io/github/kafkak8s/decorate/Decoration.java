@@ -4,19 +4,18 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.List;
 
 /**
- * A change of Kubernetes objects.
+ * A change to the generated Kubernetes objects.
  *
- * <p>It is called for each rendering, some hundred times for one chart, so it must always do the same to equal objects: no
- * clock, no chance, no state. The objects are copies of its own.
+ * <p>The generator calls a decoration several hundred times for one chart, each time with new copies of the objects. The same
+ * objects must always give the same result, so do not use the time, random values or state from earlier calls.
  */
 @FunctionalInterface
 public interface Decoration {
 
     /**
-     * Changes objects of the list in place or replaces them, or adds objects of the user's own. Objects that the description
-     * renders to must stay, under their names.
+     * Modifies or replaces objects in the list, or adds your own objects. Do not remove or rename generated objects.
      *
-     * @param objects in the order of application; the list may be changed
+     * @param objects a mutable list, in the order in which the objects are applied
      */
     void decorate(List<HasMetadata> objects);
 }

@@ -122,8 +122,8 @@ final class DecorationRun {
             if (!after.containsKey(title)) {
                 report(
                         path(step, title),
-                        "removes or renames it, and others refer to it. Leave it; what can go has a switch in the"
-                                + " description.");
+                        "removes or renames this object, but other objects refer to it. Keep the object. If it is optional,"
+                                + " turn it off in the description.");
                 after.put(title, before.get(title));
             }
         }
@@ -141,7 +141,7 @@ final class DecorationRun {
 
     private void accept(int step, Map<String, HasMetadata> before, Map<String, HasMetadata> after, HasMetadata object) {
         if (object == null) {
-            report("decorations[" + step + "]", "puts null among the objects. Put an object there, or nothing.");
+            report("decorations[" + step + "]", "adds null to the list of objects. Add only objects.");
             return;
         }
         String title = title(object);
@@ -158,7 +158,7 @@ final class DecorationRun {
         } else if (after.containsKey(title)) {
             report(
                     path(step, title),
-                    "makes two objects of this kind and name, and files are named after both. Give one another name.");
+                    "creates a second object with this kind and name, so both would have the same file name. Rename one of them.");
         } else {
             after.put(title, changed(step, original, previous, object));
         }

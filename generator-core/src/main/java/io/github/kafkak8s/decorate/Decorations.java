@@ -7,7 +7,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Changes of the objects of one cluster, applied in their order. Immutable. */
+/**
+ * Changes to the Kubernetes objects of one cluster, applied in the order in which you add them. Immutable: each method returns a
+ * modified copy, so chain the calls.
+ */
 public final class Decorations {
     private static final Decorations NONE = new Decorations(List.of(), false);
 
@@ -19,42 +22,43 @@ public final class Decorations {
         this.unrestrictedAccepted = unrestrictedAccepted;
     }
 
-    /** No change. */
+    /** No decorations. Start a chain of calls here. */
     public static Decorations none() {
         return NONE;
     }
 
     /**
-     * Changes every object of a type, those included that earlier decorations added.
+     * Changes every object of a type, including objects that earlier decorations added.
      *
      * @param type e.g. {@code StatefulSet.class}
-     * @param change sets fields of the object, which is a copy; maps and lists in it can be changed
+     * @param change sets fields on a copy of the object; its maps and lists are mutable
      */
     public <T extends HasMetadata> Decorations each(Class<T> type, Consumer<? super T> change) {
         return with(new ObjectDecoration<>(type, Optional.empty(), change));
     }
 
     /**
-     * Changes the object of a type and name.
+     * Changes the object with this type and name.
      *
-     * @param name made from the cluster's, e.g. {@code cluster.name() + "-broker"}: each release of the chart has another
-     * @param change sets fields of the object, which is a copy; maps and lists in it can be changed
+     * @param name the name of the object. Derive it from the cluster's name, e.g. {@code cluster.name() + "-broker"}, because each
+     *     release of the chart has a different name
+     * @param change sets fields on a copy of the object; its maps and lists are mutable
      */
     public <T extends HasMetadata> Decorations named(Class<T> type, String name, Consumer<? super T> change) {
         return with(new ObjectDecoration<>(type, Optional.of(name), change));
     }
 
     /**
-     * Adds an object, e.g. a PriorityClass, or a {@code GenericKubernetesResource} of any kind. Without a namespace, it gets
-     * the cluster's if its type says that it has one; a {@code GenericKubernetesResource} stays as it is.
+     * Adds an object, e.g. a PriorityClass, or a {@code GenericKubernetesResource} of any kind. If an object of a namespaced type
+     * has no namespace, it gets the cluster's namespace. A {@code GenericKubernetesResource} is added unchanged.
      *
-     * <p>Two releases of the chart must not have objects of one name, so begin it with the cluster's.
+     * <p>Start the object's name with the cluster's name, so that two releases of the chart do not create the same object.
      */
     public Decorations add(HasMetadata object) {
         return with(new Addition(object));
     }
 
-    /** Changes the whole set of objects. */
+    /** Adds a decoration that receives the list of all objects. */
     public Decorations with(Decoration decoration) {
         Objects.requireNonNull(decoration, "decoration is null");
         List<Decoration> more = new ArrayList<>(steps);
@@ -63,8 +67,8 @@ public final class Decorations {
     }
 
     /**
-     * Lets decorations make pods that Pod Security {@code restricted} does not admit. A generated Namespace then enforces the strictest
-     * level that admits all pods. An existing one must admit them, too.
+     * Allows decorated pods to violate the Pod Security level {@code restricted}. A generated Namespace then enforces the strictest
+     * level that allows all pods. If you use an existing Namespace, make sure that it allows these pods.
      */
     public Decorations acceptUnrestricted() {
         return new Decorations(steps, true);

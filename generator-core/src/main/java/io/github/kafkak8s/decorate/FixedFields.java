@@ -20,11 +20,10 @@ import java.util.regex.Pattern;
 record FixedFields(Part generated, Part decorated, List<String> messages) {
     /** Ends of messages. Decorations may choose the fields that are not here. */
     private static final Map<Reason, String> WHY = Map.of(
-            Reason.IMMUTABLE, ", which Kubernetes lets nobody change in a running cluster. Leave it.",
-            Reason.DERIVED, ", from which other objects follow. Set it in the description.",
-            Reason.NEEDED, ", on which the cluster relies. Leave it.",
-            Reason.SECRET,
-                    ", and no secret passes through the description: it would be committed. A Job fills it; leave it empty.");
+            Reason.IMMUTABLE, ", which is immutable in Kubernetes. Remove this change.",
+            Reason.DERIVED, ", which other objects depend on. Set it in the description instead.",
+            Reason.NEEDED, ", which the cluster relies on. Remove this change.",
+            Reason.SECRET, ", so a secret would end up in Git. Leave the Secret empty, because a Job fills it.");
 
     /** The tools that delete data without these annotations. */
     private static final Map<String, String> KEEPING = new TreeMap<>(Map.of(
@@ -40,7 +39,7 @@ record FixedFields(Part generated, Part decorated, List<String> messages) {
     /** Puts claim templates back, since decorators of labels reach them too, and returns a message for each other breach. */
     static List<String> restore(HasMetadata generated, HasMetadata decorated) {
         if (generated.getClass() != decorated.getClass()) {
-            return List.of("replaces the " + generated.getClass().getSimpleName() + " by a "
+            return List.of("replaces the " + generated.getClass().getSimpleName() + " with a "
                     + decorated.getClass().getSimpleName() + ". Keep its type.");
         }
         if (decorated instanceof StatefulSet set && set.getSpec() != null) {
@@ -58,7 +57,7 @@ record FixedFields(Part generated, Part decorated, List<String> messages) {
         if (pod.isPresent() && pod.get().in(decorated).spec().isEmpty()) {
             messages.add(
                     isSet
-                            ? "removes the spec of the set or of its pods, without which there is no cluster. Leave it."
+                            ? "removes the spec of the StatefulSet or its pods, so the cluster cannot run. Remove this change."
                             : "removes the spec of its pods" + WHY.get(Reason.NEEDED));
             return;
         }
@@ -73,13 +72,13 @@ record FixedFields(Part generated, Part decorated, List<String> messages) {
         if (kind.equals("Namespace")) {
             labels();
         } else if (isSet) {
-            keep("serviceAccountName of the pods", Reason.DERIVED, "spec", "template", "spec", "serviceAccountName");
+            keep("the pods' serviceAccountName", Reason.DERIVED, "spec", "template", "spec", "serviceAccountName");
         } else if (kind.equals("Service")) {
             ports();
         } else if (kind.equals("PodDisruptionBudget")
                 && decorated.at("spec").keys().containsAll(List.of("minAvailable", "maxUnavailable"))) {
             messages.add(
-                    "has minAvailable beside maxUnavailable, and Kubernetes takes one of them. Set the other to null.");
+                    "sets both minAvailable and maxUnavailable, but Kubernetes allows only one. Set one of them to null.");
         }
         pod.ifPresent(pods -> messages.addAll(FixedPods.changes(pods, pods.in(decorated))));
     }
@@ -119,12 +118,12 @@ record FixedFields(Part generated, Part decorated, List<String> messages) {
         Part is = decorated.at("metadata", "annotations");
         if (was.differences(is).stream().anyMatch(HOOKS.asPredicate())) {
             messages.add(
-                    "changes annotations of hooks, for which Helm or Argo CD deletes the object with each update. Remove them.");
+                    "changes hook annotations, so Helm or Argo CD would delete the object on each update. Remove this change.");
         }
         KEEPING.forEach((key, tool) -> {
             if (!options(is.at(key)).containsAll(options(was.at(key)))) {
-                messages.add(
-                        "changes the annotation " + key + ", without which " + tool + " deletes the data. Leave it.");
+                messages.add("changes the annotation " + key + ", which prevents " + tool
+                        + " from deleting the data. Remove this change.");
             }
         });
     }

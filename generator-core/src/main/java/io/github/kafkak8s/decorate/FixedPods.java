@@ -11,7 +11,8 @@ import java.util.stream.Stream;
  * says so before a pod restarts. Additions are free.
  */
 final class FixedPods {
-    private static final String RELIES = ", on which Kafka relies. Add beside it, or set it in the description.";
+    private static final String RELIES =
+            ", which Kafka relies on. Keep it and only add to the pod, or change it in the description.";
 
     private final List<String> messages = new ArrayList<>();
 
@@ -23,7 +24,7 @@ final class FixedPods {
         if (generated.annotations().differences(decorated.annotations()).stream()
                 .anyMatch(name -> name.startsWith("checksum/"))) {
             pods.messages.add(
-                    "changes the checksums of files, without which no changed file rolls the pods. Leave them.");
+                    "changes the checksum annotations, which restart the pods when a file changes. Remove this change.");
         }
         Part labels = generated.labels();
         for (String label : labels.keys()) {
@@ -51,9 +52,9 @@ final class FixedPods {
         }
         items(generated, decorated, "env", "env ", of);
         // It waits for replicas in sync, and rolling updates wait for it.
-        refuseIf(isLost(generated, decorated, "readinessProbe", "exec"), "changes the command of readinessProbe" + of);
+        refuseIf(isLost(generated, decorated, "readinessProbe", "exec"), "changes the readinessProbe command" + of);
         refuseIf(isLost(generated, decorated, "lifecycle", "preStop"), "changes lifecycle.preStop" + of);
-        refuseIf(memory(decorated).compareTo(memory(generated)) < 0, "lowers the limit of memory" + of);
+        refuseIf(memory(decorated).compareTo(memory(generated)) < 0, "lowers the memory limit" + of);
         items(generated, decorated, "envFrom", "envFrom", of);
         items(generated, decorated, "ports", "port ", of, "name", "containerPort", "protocol");
         String[] fields = {"name", "mountPath", "subPath", "subPathExpr", "readOnly"};

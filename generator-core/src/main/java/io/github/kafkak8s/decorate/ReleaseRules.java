@@ -12,7 +12,7 @@ import java.util.TreeMap;
 
 /** Decorations give the same each time, and the same to a release of another name in another namespace. */
 final class ReleaseRules {
-    private static final String FIX = " Take names and namespace from the cluster that decorations() is given.";
+    private static final String FIX = " Take names and the namespace from the parameter of decorations(cluster).";
 
     private ReleaseRules() {}
 
@@ -23,16 +23,16 @@ final class ReleaseRules {
         if (steps != again) {
             return List.of(new Problem(
                     "decorations",
-                    "are " + steps + " the first time and " + again
-                            + " the second. Depend on nothing but the description."));
+                    "the number of decorations is " + steps + " on the first call and " + again
+                            + " on the second. Make them depend only on the description."));
         }
         for (int step = 0; step < steps; step++) {
             Set<String> differences = trees(first, step).differences(trees(second, step));
             if (!differences.isEmpty()) {
                 return List.of(new Problem(
                         DecorationRun.path(step, differences.iterator().next()),
-                        "gives another result the second time, so no two renderings would be equal. Use no clock, no chance, and"
-                                + " nothing that is kept from one call to the next."));
+                        "gives a different result on the second call, so the generated files would change with every build. Do not"
+                                + " use the time, random values or state from earlier calls."));
             }
         }
         return List.of();
@@ -55,12 +55,12 @@ final class ReleaseRules {
         List<Problem> problems = new ArrayList<>();
         for (Problem problem : release.problems()) {
             String end = problem.message().endsWith(".") ? "" : ".";
-            problems.add(
-                    new Problem(problem.path(), "for a release of another name: " + problem.message() + end + FIX));
+            problems.add(new Problem(
+                    problem.path(), "in a Helm release with a different name, " + problem.message() + end + FIX));
         }
         for (Problem problem : DecoratedRules.idle(release)) {
             problems.add(new Problem(
-                    problem.path(), "has no effect on a release of another name, in another namespace." + FIX));
+                    problem.path(), "has no effect on a Helm release with a different name and namespace." + FIX));
         }
         own.decorated().forEach((title, object) -> {
             HasMetadata same = release.decorated().get(title);
@@ -69,7 +69,8 @@ final class ReleaseRules {
                     && namespace.equals(same.getMetadata().getNamespace())) {
                 problems.add(new Problem(
                         DecorationRun.path(own.lastChanges().getOrDefault(title, 0), title),
-                        "stays in the namespace " + namespace + " when a release is in another." + FIX));
+                        "stays in the namespace " + namespace + " when the chart is installed in a different namespace."
+                                + FIX));
             }
         });
         return problems;

@@ -35,12 +35,12 @@ final class RestrictedPods {
     private static final List<Rule> RULES = List.of(
             new Rule("privileged", FALSE, FALSE, "is true"),
             new Rule("allowPrivilegeEscalation", "false", ".*", "is not false"),
-            new Rule("capabilities.drop", "\\[(.*, )?ALL(, .*)?]", ".*", "lacks ALL"),
+            new Rule("capabilities.drop", "\\[(.*, )?ALL(, .*)?]", ".*", "does not contain ALL"),
             new Rule(
                     "capabilities.add",
                     "null|\\[(NET_BIND_SERVICE)?]",
                     "null|\\[(" + CAPABILITIES + "|, )*]",
-                    "has more than NET_BIND_SERVICE"),
+                    "contains more than NET_BIND_SERVICE"),
             new Rule("runAsNonRoot", "true", ".*", "is not true"),
             new Rule("runAsUser", "(?!0$).*", ".*", "is 0"),
             new Rule(
@@ -98,7 +98,7 @@ final class RestrictedPods {
                     value.matches(baseline) ? PodSecurityLevel.BASELINE : PodSecurityLevel.PRIVILEGED;
             level = level.compareTo(admitting) < 0 ? admitting : level;
             broken.add(
-                    breach + ", and Pod Security restricted does not admit that. Set it, or say acceptUnrestricted().");
+                    breach + ", which Pod Security restricted does not allow. Change it, or add acceptUnrestricted().");
         }
     }
 }

@@ -24,13 +24,13 @@ record ValidPods(PodTree pod, List<String> broken) {
     /** What is wrong, in the order of the fields. */
     static List<String> broken(PodTree pod) {
         ValidPods rules = new ValidPods(pod, new ArrayList<>());
-        String refused = ": is listed twice, and Kubernetes refuses that. Give one another name.";
+        String refused = ": is listed twice, which Kubernetes rejects. Rename one of them.";
         rules.selector();
         List<String> containers = texts(pod.containers(), "name");
         List<String> volumes = texts(pod.spec().at("volumes").items(), "name");
         rules.twice("container ", containers, refused);
         rules.twice("volume ", volumes, refused);
-        String valid = "at most 63 lower-case letters, digits and \"-\", but no \"-\" at the start or the end.";
+        String valid = "at most 63 lower-case letters, digits and \"-\", starting and ending with a letter or digit.";
         rules.names("container", containers, NAME, valid);
         rules.names("volume", volumes, NAME, valid);
         rules.ports();
@@ -45,7 +45,7 @@ record ValidPods(PodTree pod, List<String> broken) {
             Part value = selector.at(label);
             if (value.isEmpty() || !value.equals(pod.labels().at(label))) {
                 broken.add("the pods' label " + label + " is no longer \"" + value.value()
-                        + "\", by which the selector finds them. Leave it.");
+                        + "\", so the selector does not find the pods. Remove this change.");
             }
         });
     }
@@ -56,8 +56,7 @@ record ValidPods(PodTree pod, List<String> broken) {
             Part value = part.at(key);
             boolean isNegative = value.value() instanceof Number number && number.longValue() < 0;
             if (isNegative && !key.matches("priority|tolerationSeconds")) {
-                broken.add(
-                        path + key + ": " + value.text() + " is negative, and Kubernetes refuses that. Use 0 or more.");
+                broken.add(path + key + ": " + value.text() + " is negative, which Kubernetes rejects. Use 0 or more.");
             }
             numbers(path + key + ".", value);
             value.items()
@@ -74,7 +73,7 @@ record ValidPods(PodTree pod, List<String> broken) {
     private void names(String what, List<String> names, Pattern valid, String rule) {
         names.stream()
                 .filter(name -> !valid.matcher(name).matches())
-                .forEach(name -> broken.add(what + " \"" + name + "\": is not a valid name: " + rule));
+                .forEach(name -> broken.add(what + " \"" + name + "\": is not a valid name. Use " + rule));
     }
 
     /** All containers of a pod share its network. */
@@ -85,7 +84,7 @@ record ValidPods(PodTree pod, List<String> broken) {
         twice(
                 "port ",
                 texts(ports, "name").stream().filter(name -> !name.isEmpty()).toList(),
-                ": two ports of the pod have this name. Give one another name.");
+                ": two ports of the pod have this name. Rename one of them.");
         twice(
                 "port ",
                 ports.stream()
@@ -94,7 +93,7 @@ record ValidPods(PodTree pod, List<String> broken) {
                                         ? "TCP"
                                         : port.at("protocol").text()))
                         .toList(),
-                ": two containers of the pod listen to it, and share one network. Move one.");
+                ": two containers listen on this port, but they share the pod's network. Change one of the ports.");
     }
 
     private void container(Part container) {
@@ -105,7 +104,7 @@ record ValidPods(PodTree pod, List<String> broken) {
             resources.at(kind).texts().forEach((resource, amount) -> {
                 if (number(amount).isEmpty()) {
                     broken.add("resources." + kind + "." + resource + of + ": \"" + amount
-                            + "\" is not a quantity; write e.g. 500m or 2Gi.");
+                            + "\" is not a quantity. Use e.g. 500m or 2Gi.");
                 }
             });
         }
@@ -113,23 +112,19 @@ record ValidPods(PodTree pod, List<String> broken) {
             String most = resources.at("limits", resource).text();
             BigDecimal requested = number(amount).orElse(BigDecimal.ZERO);
             if (number(most).filter(limit -> requested.compareTo(limit) > 0).isPresent()) {
-                broken.add("resources.requests." + resource + of + ": " + amount + " is more than the limit, " + most
-                        + ", and Kubernetes refuses that. Use less, or raise the limit.");
+                broken.add("resources.requests." + resource + of + ": " + amount + " exceeds the limit of " + most
+                        + ", which Kubernetes rejects. Lower the request, or raise the limit.");
             }
         });
         List<Part> variables = container.at("env").items();
-        twice("env ", texts(variables, "name"), of + ": is set twice, and the last one counts. Set it once.");
-        names(
-                "env" + of + ",",
-                texts(variables, "name"),
-                VARIABLE,
-                "ASCII characters that can be printed, without \"=\".");
+        twice("env ", texts(variables, "name"), of + ": is set twice, and only the last value applies. Set it once.");
+        names("env" + of + ",", texts(variables, "name"), VARIABLE, "printable ASCII characters except \"=\".");
         variables.forEach(variable -> secret(variable, of));
         List<Part> mounts = container.at("volumeMounts").items();
         twice(
                 "mount path ",
                 texts(mounts, "mountPath"),
-                of + ": is listed twice, and Kubernetes refuses that. Mount one elsewhere.");
+                of + ": is listed twice, which Kubernetes rejects. Change one of the paths.");
         Set<String> volumes = pod.volumes();
         for (String name : texts(mounts, "name")) {
             if (!volumes.contains(name)) {
@@ -157,8 +152,9 @@ record ValidPods(PodTree pod, List<String> broken) {
         String name = variable.at("name").text();
         if (!variable.at("value").isEmpty()
                 && Secrets.isVariable(name, variable.at("value").text())) {
-            broken.add("env " + name + of
-                    + ": looks like a secret, and no secret passes through the description. Use secretKeyRef.");
+            broken.add(
+                    "env " + name + of
+                            + ": looks like a secret, and would end up in Git. Store it in a Kubernetes Secret, and use secretKeyRef.");
         }
     }
 

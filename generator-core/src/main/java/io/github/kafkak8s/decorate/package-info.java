@@ -1,2 +1,2 @@
-/** The users' open end: what the description cannot say, over the Kubernetes objects that it renders to. */
+/** Decorations change the generated Kubernetes objects, or add objects, where the description has no option. */
 package io.github.kafkak8s.decorate;

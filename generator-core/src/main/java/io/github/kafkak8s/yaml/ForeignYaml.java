@@ -65,7 +65,7 @@ public final class ForeignYaml {
                 }
             }
         } catch (YAMLException e) {
-            throw new IllegalArgumentException("is no YAML: " + e.getMessage(), e);
+            throw new IllegalArgumentException("is not valid YAML: " + e.getMessage(), e);
         }
         return documents;
     }
@@ -88,10 +88,10 @@ public final class ForeignYaml {
             for (NodeTuple tuple : mapping.getValue()) {
                 if (!(tuple.getKeyNode() instanceof ScalarNode key)
                         || !key.getTag().equals(Tag.STR)) {
-                    throw at(tuple.getKeyNode().getStartMark(), "has a key that is no text");
+                    throw at(tuple.getKeyNode().getStartMark(), "has a key that is not a string");
                 }
                 if (parts.putIfAbsent(key.getValue(), part(tuple.getValueNode())) != null) {
-                    throw at(key.getStartMark(), "has the key " + key.getValue() + " a second time");
+                    throw at(key.getStartMark(), "repeats the key " + key.getValue());
                 }
             }
             return new Part(line, "", parts, List.of());

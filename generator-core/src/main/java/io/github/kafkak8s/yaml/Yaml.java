@@ -104,7 +104,7 @@ public final class Yaml {
      * The documents of a text that are not empty, as maps, lists, strings, numbers and booleans. Read as YAML 1.1, as
      * Kubernetes does: a plain {@code yes} is a boolean and {@code 0644} the number 420.
      *
-     * @throws IllegalArgumentException if it is no YAML, or a map has a key twice or one that is no string
+     * @throws IllegalArgumentException if it is no YAML, or a map has a key twice or one that is not a string
      */
     public static List<Object> readAll(String text) {
         LoaderOptions options = new LoaderOptions();
@@ -136,14 +136,14 @@ public final class Yaml {
 
     private static void refuseOtherKeys(Object value, int levels) {
         if (levels == 0) {
-            throw new IllegalArgumentException("cannot be read as YAML: an alias is part of what it stands for");
+            throw new IllegalArgumentException("cannot be read as YAML: an alias refers to a node that contains it");
         }
         if (value instanceof List<?> list) {
             list.forEach(item -> refuseOtherKeys(item, levels - 1));
         } else if (value instanceof Map<?, ?> map) {
             map.forEach((key, field) -> {
                 if (!(key instanceof String)) {
-                    throw new IllegalArgumentException("cannot be read as YAML: the key " + key + " is no string");
+                    throw new IllegalArgumentException("cannot be read as YAML: the key " + key + " is not a string");
                 }
                 refuseOtherKeys(field, levels - 1);
             });

@@ -40,7 +40,7 @@ class DecoratedPodsTest {
             KafkaCluster.named("orders").coordination(KRaft.combined()).brokers(Brokers.of(3));
     private static final String BROKERS = "decorations[0] on StatefulSet/orders-broker: ";
     private static final String RESTRICTED =
-            ", and Pod Security restricted does not admit that. Set it, or say acceptUnrestricted().";
+            ", which Pod Security restricted does not allow. Change it, or add acceptUnrestricted().";
 
     @ParameterizedTest
     @MethodSource({"pods", "restricted"})
@@ -52,14 +52,14 @@ class DecoratedPodsTest {
         return Stream.of(
                 template(
                         pod -> pod.getMetadata().getLabels().remove("app.kubernetes.io/name"),
-                        "changes the pods' label app.kubernetes.io/name, on which Kafka relies. Add beside it, or set it in"
-                                + " the description."),
+                        "changes the pods' label app.kubernetes.io/name, which Kafka relies on. Keep it and only add to the"
+                                + " pod, or change it in the description."),
                 pod(
                         pod -> pod.getContainers().add(container("kafka")),
-                        "container kafka: is listed twice, and Kubernetes refuses that. Give one another name."),
+                        "container kafka: is listed twice, which Kubernetes rejects. Rename one of them."),
                 pod(
                         pod -> pod.getInitContainers().add(container("kafka")),
-                        "container kafka: is listed twice, and Kubernetes refuses that. Give one another name."),
+                        "container kafka: is listed twice, which Kubernetes rejects. Rename one of them."),
                 pod(
                         pod -> pod.getVolumes()
                                 .add(new VolumeBuilder()
@@ -67,11 +67,11 @@ class DecoratedPodsTest {
                                         .withNewEmptyDir()
                                         .endEmptyDir()
                                         .build()),
-                        "volume tmp: is listed twice, and Kubernetes refuses that. Give one another name."),
+                        "volume tmp: is listed twice, which Kubernetes rejects. Rename one of them."),
                 pod(
                         pod -> pod.getContainers().add(container("my_ui")),
-                        "container \"my_ui\": is not a valid name: at most 63 lower-case letters, digits and \"-\", but no"
-                                + " \"-\" at the start or the end."),
+                        "container \"my_ui\": is not a valid name. Use at most 63 lower-case letters, digits and \"-\","
+                                + " starting and ending with a letter or digit."),
                 pod(
                         pod -> pod.getVolumes()
                                 .add(new VolumeBuilder()
@@ -79,25 +79,25 @@ class DecoratedPodsTest {
                                         .withNewEmptyDir()
                                         .endEmptyDir()
                                         .build()),
-                        "volume \"a.b\": is not a valid name: at most 63 lower-case letters, digits and \"-\", but no \"-\" at"
-                                + " the start or the end."),
+                        "volume \"a.b\": is not a valid name. Use at most 63 lower-case letters, digits and \"-\", starting"
+                                + " and ending with a letter or digit."),
                 added(
                         sidecar -> sidecar.getEnv().add(variable("A=B", "1")),
-                        "env of container x, \"A=B\": is not a valid name: ASCII characters that can be printed, without"
+                        "env of container x, \"A=B\": is not a valid name. Use printable ASCII characters except"
                                 + " \"=\"."),
                 added(
                         sidecar -> sidecar.getPorts().add(port("client", 1)),
-                        "port client: two ports of the pod have this name. Give one another name."),
+                        "port client: two ports of the pod have this name. Rename one of them."),
                 added(
                         sidecar -> sidecar.getPorts().add(port(null, 9092)),
-                        "port 9092/TCP: two containers of the pod listen to it, and share one network. Move one."),
+                        "port 9092/TCP: two containers listen on this port, but they share the pod's network. Change one of the ports."),
                 added(
                         sidecar -> sidecar.setResources(new ResourceRequirementsBuilder()
                                 .addToLimits("memory", new Quantity("1Gi"))
                                 .addToRequests("memory", new Quantity("1025Mi"))
                                 .build()),
-                        "resources.requests.memory of container x: 1025Mi is more than the limit, 1Gi, and Kubernetes refuses"
-                                + " that. Use less, or raise the limit."),
+                        "resources.requests.memory of container x: 1025Mi exceeds the limit of 1Gi, which Kubernetes rejects."
+                                + " Lower the request, or raise the limit."),
                 added(
                         sidecar -> sidecar.setImage("example.com/x"),
                         "image of container x: \"example.com/x\" can change between two pods of one cluster; name a"
@@ -107,11 +107,11 @@ class DecoratedPodsTest {
                         "image of container x: \"\" is not a valid image reference; write registry/repository:tag."),
                 added(
                         sidecar -> sidecar.getEnv().addAll(List.of(variable("A", "1"), variable("A", "2"))),
-                        "env A of container x: is set twice, and the last one counts. Set it once."),
+                        "env A of container x: is set twice, and only the last value applies. Set it once."),
                 added(
                         sidecar -> sidecar.getEnv().add(variable("API_TOKEN", "x")),
-                        "env API_TOKEN of container x: looks like a secret, and no secret passes through the description."
-                                + " Use secretKeyRef."),
+                        "env API_TOKEN of container x: looks like a secret, and would end up in Git. Store it in a"
+                                + " Kubernetes Secret, and use secretKeyRef."),
                 added(
                         sidecar -> sidecar.getVolumeMounts()
                                 .addAll(List.of(
@@ -123,8 +123,7 @@ class DecoratedPodsTest {
                                                 .withName("data")
                                                 .withMountPath("/a")
                                                 .build())),
-                        "mount path /a of container x: is listed twice, and Kubernetes refuses that. Mount one"
-                                + " elsewhere."),
+                        "mount path /a of container x: is listed twice, which Kubernetes rejects. Change one of the paths."),
                 added(
                         sidecar -> sidecar.getVolumeMounts()
                                 .add(new VolumeMountBuilder()
@@ -150,13 +149,15 @@ class DecoratedPodsTest {
                 secured(
                         context -> context.setAllowPrivilegeEscalation(null),
                         "allowPrivilegeEscalation of container x: is not false"),
-                secured(context -> context.setCapabilities(null), "capabilities.drop of container x: lacks ALL"),
+                secured(
+                        context -> context.setCapabilities(null),
+                        "capabilities.drop of container x: does not contain ALL"),
                 secured(
                         context -> context.setCapabilities(new CapabilitiesBuilder()
                                 .withDrop("ALL")
                                 .withAdd("NET_BIND_SERVICE", "SYS_TIME")
                                 .build()),
-                        "capabilities.add of container x: has more than NET_BIND_SERVICE"),
+                        "capabilities.add of container x: contains more than NET_BIND_SERVICE"),
                 secured(context -> context.setRunAsNonRoot(false), "runAsNonRoot of container x: is not true"),
                 secured(context -> context.setRunAsUser(0L), "runAsUser of container x: is 0"),
                 secured(
@@ -193,7 +194,7 @@ class DecoratedPodsTest {
             pod.getContainers().get(0).getReadinessProbe().setPeriodSeconds(-2);
         });
 
-        String refused = " is negative, and Kubernetes refuses that. Use 0 or more.";
+        String refused = " is negative, which Kubernetes rejects. Use 0 or more.";
         assertThat(Generator.problems(CLUSTER, cluster -> hasty))
                 .extracting(Problem::toString)
                 .containsExactly(
@@ -259,8 +260,8 @@ class DecoratedPodsTest {
 
         assertThat(problems(deployment).lines())
                 .containsExactly(
-                        "decorations[0] on Deployment/ui: the pods' label app is no longer \"ui\", by which the selector"
-                                + " finds them. Leave it.",
+                        "decorations[0] on Deployment/ui: the pods' label app is no longer \"ui\", so the selector does not"
+                                + " find the pods. Remove this change.",
                         "decorations[0] on Deployment/ui: securityContext.runAsNonRoot of container ui: is not true"
                                 + RESTRICTED,
                         "decorations[0] on Deployment/ui: securityContext.seccompProfile of container ui: is neither"

@@ -37,9 +37,9 @@ class DecorationGuardsTest {
             .coordination(KRaft.combined())
             .brokers(Brokers.of(3));
     private static final String BROKERS = "decorations[0] on StatefulSet/orders-broker: ";
-    private static final String IMMUTABLE = ", which Kubernetes lets nobody change in a running cluster. Leave it.";
-    private static final String ELSEWHERE = ", from which other objects follow. Set it in the description.";
-    private static final String RELEASE = " Take names and namespace from the cluster that decorations() is given.";
+    private static final String IMMUTABLE = ", which is immutable in Kubernetes. Remove this change.";
+    private static final String ELSEWHERE = ", which other objects depend on. Set it in the description instead.";
+    private static final String RELEASE = " Take names and the namespace from the parameter of decorations(cluster).";
 
     private static final AtomicInteger CALLS = new AtomicInteger();
 
@@ -65,7 +65,7 @@ class DecorationGuardsTest {
                                 .getMetadata()
                                 .getAnnotations()
                                 .remove("checksum/server.properties"),
-                        "changes the checksums of files, without which no changed file rolls the pods. Leave them."),
+                        "changes the checksum annotations, which restart the pods when a file changes. Remove this change."),
                 brokers(set -> set.setApiVersion("apps/v2"), "changes apiVersion" + IMMUTABLE),
                 brokers(set -> set.getMetadata().setNamespace("other"), "changes namespace" + IMMUTABLE),
                 one(
@@ -90,12 +90,13 @@ class DecorationGuardsTest {
                         "decorations[0] on ConfigMap/orders-broker-config: changes data" + ELSEWHERE),
                 brokers(
                         set -> set.setSpec(null),
-                        "removes the spec of the set or of its pods, without which there is no cluster. Leave it."));
+                        "removes the spec of the StatefulSet or its pods, so the cluster cannot run. Remove this change."));
     }
 
     static Stream<Arguments> identities() {
-        String gone = "removes or renames it, and others refer to it. Leave it; what can go has a switch in the"
-                + " description.";
+        String gone =
+                "removes or renames this object, but other objects refer to it. Keep the object. If it is optional,"
+                        + " turn it off in the description.";
         return Stream.of(
                 brokers(set -> set.getMetadata().setName("mine"), gone),
                 brokers(set -> set.setKind("Deployment"), gone),
@@ -111,17 +112,16 @@ class DecorationGuardsTest {
                         Decorations.none()
                                 .with(objects -> objects.set(
                                         0, generic("v1", "ServiceAccount", meta("orders-broker", "kafka")))),
-                        "decorations[0] on ServiceAccount/orders-broker: replaces the ServiceAccount by a"
+                        "decorations[0] on ServiceAccount/orders-broker: replaces the ServiceAccount with a"
                                 + " GenericKubernetesResource. Keep its type."),
                 one(
                         Decorations.none().with(objects -> objects.add(null)),
-                        "decorations[0]: puts null among the objects. Put an object there, or nothing."));
+                        "decorations[0]: adds null to the list of objects. Add only objects."));
     }
 
     static Stream<Arguments> additions() {
-        String name =
-                "\" is not a valid name of an object: at most 253 lower-case letters, digits, \"-\", \".\" and \":\","
-                        + " starting and ending with a letter or digit.";
+        String name = "\" is not a valid object name. Use at most 253 lower-case letters,"
+                + " digits, \"-\", \".\" and \":\", starting and ending with a letter or digit.";
         return Stream.of(
                 one(
                         Decorations.none()
@@ -130,8 +130,8 @@ class DecorationGuardsTest {
                                         .withName("keys")
                                         .endMetadata()
                                         .build()),
-                        "decorations[0] on Secret/keys: is a Secret, and no secret passes through the description: it"
-                                + " would be committed. Create it in Kubernetes, and name it where it is used."),
+                        "decorations[0] on Secret/keys: is a Secret, and would end up in Git. Create the Secret in"
+                                + " Kubernetes, and refer to it by name."),
                 one(
                         Decorations.none()
                                 .add(new NamespaceBuilder()
@@ -139,13 +139,14 @@ class DecorationGuardsTest {
                                         .withName("x")
                                         .endMetadata()
                                         .build()),
-                        "decorations[0] on Namespace/x: is a Namespace, which no chart has. Use"
-                                + " .namespace(Namespace.created(…)) for the cluster's."),
+                        "decorations[0] on Namespace/x: is a Namespace, which the chart cannot contain. To create the"
+                                + " cluster's namespace, use"
+                                + " .namespace(Namespace.created(…))."),
                 arguments(
                         all(cluster -> Decorations.none().add(scaler(cluster, "scaleTargetRef", "StatefulSet"))),
-                        "decorations[0] on Scaler/orders-scaler: scales StatefulSet/orders-broker, and would stop pods whose"
-                                + " data nobody has moved: partitions go offline. Remove it, and change the number of pods"
-                                + " in the description."),
+                        "decorations[0] on Scaler/orders-scaler: scales StatefulSet/orders-broker, and would stop pods"
+                                + " without moving their data, so partitions would go offline. Remove the autoscaler,"
+                                + " and change the number of pods in the description."),
                 // It changes requests, and removes no pods.
                 arguments(all(cluster -> Decorations.none().add(scaler(cluster, "targetRef", "StatefulSet"))), ""),
                 arguments(all(cluster -> Decorations.none().add(scaler(cluster, "scaleTargetRef", "Deployment"))), ""),
@@ -157,56 +158,62 @@ class DecorationGuardsTest {
                         "decorations[0] on Endpoints/null: metadata.name: \"null" + name),
                 one(
                         Decorations.none().add(generic("v1", "List", meta("x", null))),
-                        "decorations[0] on List/x: is a list of objects. Add each of them."),
+                        "decorations[0] on List/x: is a list of objects. Add each object separately."),
                 one(
                         Decorations.none().add(generic(null, "Endpoints", meta("x", null))),
-                        "decorations[0] on Endpoints/x: is an object without kind or apiVersion. Give it both."),
+                        "decorations[0] on Endpoints/x: has no kind or no apiVersion. Set both."),
                 one(
                         Decorations.none().add(configMap("x", "kafka")).add(configMap("x", "monitoring")),
-                        "decorations[1] on ConfigMap/x: makes two objects of this kind and name, and files are named"
-                                + " after both. Give one another name."));
+                        "decorations[1] on ConfigMap/x: creates a second object with this kind and name, so both would have"
+                                + " the same file name. Rename one of them."));
     }
 
     static Stream<Arguments> effects() {
         return Stream.of(
-                arguments(all(cluster -> null), "decorations: are null. Return Decorations.none() if there are none."),
+                arguments(
+                        all(cluster -> null),
+                        "decorations: returned null. If you need no decorations, return Decorations.none()."),
                 one(
                         Decorations.none()
                                 .each(ServiceAccount.class, account -> account.setAutomountServiceAccountToken(false)),
-                        "decorations[0]: has no effect on any object. What it sets is so already, or is a"
-                                + " volumeClaimTemplate, which nobody can change. Remove it."),
+                        "decorations[0]: has no effect on any object. The fields already have these values, or belong to"
+                                + " volumeClaimTemplates,"
+                                + " which decorations cannot change. Remove the decoration."),
                 brokersPath(
                         set -> set.getSpec()
                                 .getVolumeClaimTemplates()
                                 .get(0)
                                 .getMetadata()
                                 .setName("x"),
-                        "decorations[0]: has no effect on any object. What it sets is so already, or is a"
-                                + " volumeClaimTemplate, which nobody can change. Remove it."),
+                        "decorations[0]: has no effect on any object. The fields already have these values, or belong to"
+                                + " volumeClaimTemplates,"
+                                + " which decorations cannot change. Remove the decoration."),
                 one(
                         Decorations.none().named(StatefulSet.class, "orders-brokr", set -> {}),
-                        "decorations[0]: finds no StatefulSet of the name \"orders-brokr\"; there is"
-                                + " StatefulSet/orders-broker. Name one of these."),
+                        "decorations[0]: finds no StatefulSet named \"orders-brokr\". Choose from"
+                                + " StatefulSet/orders-broker."),
                 one(
                         Decorations.none().each(GenericKubernetesResource.class, object -> {}),
-                        "decorations[0]: finds no GenericKubernetesResource. Remove it."),
+                        "decorations[0]: finds no GenericKubernetesResource. Remove the decoration."),
                 brokers(
                         set -> set.getMetadata()
                                 .getAnnotations()
                                 .put("call", Integer.toString(CALLS.incrementAndGet())),
-                        "gives another result the second time, so no two renderings would be equal. Use no clock, no"
-                                + " chance, and nothing that is kept from one call to the next."));
+                        "gives a different result on the second call, so the generated files would change with every build. Do not"
+                                + " use the time, random values or state from earlier calls."));
     }
 
     static Stream<Arguments> releases() {
         return Stream.of(
                 brokersPath(
                         set -> set.getMetadata().getAnnotations().put("a", "b"),
-                        "decorations[0]: has no effect on a release of another name, in another namespace." + RELEASE),
+                        "decorations[0]: has no effect on a Helm release with a different name and namespace."
+                                + RELEASE),
                 one(
                         Decorations.none().add(configMap("settings", "kafka")),
-                        "decorations[0] on ConfigMap/settings: stays in the namespace kafka when a release is in"
-                                + " another." + RELEASE));
+                        "decorations[0] on ConfigMap/settings: stays in the namespace kafka when the chart is installed in a"
+                                + " different namespace."
+                                + RELEASE));
     }
 
     @Test
@@ -243,7 +250,8 @@ class DecorationGuardsTest {
                                 .getMetadata()
                                 .getAnnotations()
                                 .put("a", "b")))))
-                .startsWith("decorations[0]: for a release of another name: failed at DecorationGuardsTest.java:")
+                .startsWith(
+                        "decorations[0]: in a Helm release with a different name, failed at DecorationGuardsTest.java:")
                 .endsWith(": java.util.NoSuchElementException: No value present." + RELEASE);
     }
 

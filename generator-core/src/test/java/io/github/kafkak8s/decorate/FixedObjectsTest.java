@@ -56,13 +56,13 @@ class FixedObjectsTest {
             .applications(Application.named("billing").consumes("bills"))
             .companions(KafbatUi.login("people"));
     private static final String COMMITTED =
-            ", and no secret passes through the description: it would be committed. A Job fills it; leave it empty.";
+            ", so a secret would end up in Git. Leave the Secret empty, because a Job fills it.";
     private static final KafkaCluster STATIC = Samples.all().get("minikube-hostpath");
     private static final KafkaCluster CLAIMED = Samples.all().get("gcp-statefulset");
-    private static final String IMMUTABLE = ", which Kubernetes lets nobody change in a running cluster. Leave it.";
-    private static final String ELSEWHERE = ", from which other objects follow. Set it in the description.";
-    private static final String NEEDED = ", on which the cluster relies. Leave it.";
-    private static final String DELETES = ", without which helm uninstall deletes the data. Leave it.";
+    private static final String IMMUTABLE = ", which is immutable in Kubernetes. Remove this change.";
+    private static final String ELSEWHERE = ", which other objects depend on. Set it in the description instead.";
+    private static final String NEEDED = ", which the cluster relies on. Remove this change.";
+    private static final String DELETES = ", which prevents helm uninstall from deleting the data. Remove this change.";
 
     @ParameterizedTest
     @MethodSource("fields")
@@ -85,7 +85,7 @@ class FixedObjectsTest {
                 field(
                         StatefulSet.class,
                         set -> set.getSpec().getTemplate().getSpec().setServiceAccountName("default"),
-                        "changes serviceAccountName of the pods" + ELSEWHERE),
+                        "changes the pods' serviceAccountName" + ELSEWHERE),
                 arguments(
                         CLUSTER,
                         Decorations.none()
@@ -123,7 +123,7 @@ class FixedObjectsTest {
                 field(
                         PodDisruptionBudget.class,
                         budget -> budget.getSpec().setMinAvailable(new IntOrString(1)),
-                        "has minAvailable beside maxUnavailable, and Kubernetes takes one of them. Set the other to null."),
+                        "sets both minAvailable and maxUnavailable, but Kubernetes allows only one. Set one of them to null."),
                 stored(
                         PROVISIONED,
                         Secret.class,
@@ -154,20 +154,19 @@ class FixedObjectsTest {
                         STATIC,
                         PersistentVolume.class,
                         volume -> annotate(volume, "kustomize.toolkit.fluxcd.io/prune", "enabled"),
-                        "changes the annotation kustomize.toolkit.fluxcd.io/prune, without which Flux deletes the data."
-                                + " Leave it."),
+                        "changes the annotation kustomize.toolkit.fluxcd.io/prune, which prevents Flux from deleting the data."
+                                + " Remove this change."),
                 stored(
                         STATIC,
                         PersistentVolume.class,
                         volume -> annotate(volume, "argocd.argoproj.io/hook", "Sync"),
-                        "changes annotations of hooks, for which Helm or Argo CD deletes the object with each update. Remove"
-                                + " them."),
+                        "changes hook annotations, so Helm or Argo CD would delete the object on each update. Remove this change."),
                 stored(
                         CLUSTER.namespace(io.github.kafkak8s.model.Namespace.created("kafka")),
                         Namespace.class,
                         namespace -> annotate(namespace, "argocd.argoproj.io/sync-options", "Prune=false"),
-                        "changes the annotation argocd.argoproj.io/sync-options, without which Argo CD deletes the data."
-                                + " Leave it."),
+                        "changes the annotation argocd.argoproj.io/sync-options, which prevents Argo CD from deleting the data."
+                                + " Remove this change."),
                 stored(
                         CLAIMED,
                         PersistentVolumeClaim.class,
@@ -219,8 +218,9 @@ class FixedObjectsTest {
         assertThat(Generator.problems(CLUSTER, cluster -> Decorations.none().add(map)))
                 .singleElement()
                 .hasToString(
-                        "decorations[0] on ConfigMap/mine: data[application.properties]: looks like it has a secret, and no"
-                                + " secret passes through the description. Create a Secret in Kubernetes, and name it where it is used.");
+                        "decorations[0] on ConfigMap/mine: data[application.properties]: seems to contain a secret, which"
+                                + " would end up in Git. Store it in a Kubernetes Secret,"
+                                + " and refer to the Secret by name.");
     }
 
     @ParameterizedTest
@@ -236,7 +236,7 @@ class FixedObjectsTest {
         assertThat(Generator.problems(CLUSTER, cluster -> Decorations.none().add(map)))
                 .singleElement()
                 .asString()
-                .contains("]: is not a valid key: ");
+                .contains("]: is not a valid key. Use ");
     }
 
     @Test
@@ -262,8 +262,7 @@ class FixedObjectsTest {
         assertThat(Generator.problems(CLUSTER, cluster -> Decorations.none().add(object)))
                 .singleElement()
                 .hasToString(
-                        "decorations[0] on ../x/a: kind: \"../x\" is not a valid name of a kind: letters and digits,"
-                                + " starting with a letter.");
+                        "decorations[0] on ../x/a: kind: \"../x\" is not a valid kind. Use letters and digits, starting with a letter.");
     }
 
     @Test

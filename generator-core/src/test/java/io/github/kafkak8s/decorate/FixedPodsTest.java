@@ -40,9 +40,10 @@ class FixedPodsTest {
     private static final KafkaCluster CLUSTER =
             KafkaCluster.named("orders").coordination(KRaft.combined()).brokers(Brokers.of(3));
     private static final String BROKERS = "decorations[0] on StatefulSet/orders-broker: ";
-    private static final String RELIES = ", on which Kafka relies. Add beside it, or set it in the description.";
+    private static final String RELIES =
+            ", which Kafka relies on. Keep it and only add to the pod, or change it in the description.";
     private static final String CHECKSUMS =
-            "changes the checksums of files, without which no changed file rolls the pods. Leave them.";
+            "changes the checksum annotations, which restart the pods when a file changes. Remove this change.";
 
     @ParameterizedTest
     @MethodSource({"pods", "containers"})
@@ -58,7 +59,7 @@ class FixedPodsTest {
 
     static Stream<Arguments> pods() {
         String removes = "removes or renames container kafka";
-        String spec = "removes the spec of the set or of its pods, without which there is no cluster. Leave it.";
+        String spec = "removes the spec of the StatefulSet or its pods, so the cluster cannot run. Remove this change.";
         return Stream.of(
                 template(pod -> pod.getSpec().setContainers(null), removes + RELIES),
                 template(pod -> pod.getSpec().getContainers().clear(), removes + RELIES),
@@ -113,11 +114,11 @@ class FixedPodsTest {
                                 .filter(mount -> mount.getName().equals("data"))
                                 .forEach(mount -> mount.setReadOnly(true)),
                         "changes the mount of data at /var/lib/kafka/data" + of),
-                kafka(kafka -> kafka.setReadinessProbe(null), "changes the command of readinessProbe" + of),
+                kafka(kafka -> kafka.setReadinessProbe(null), "changes the readinessProbe command" + of),
                 kafka(kafka -> kafka.setLifecycle(null), "changes lifecycle.preStop" + of),
                 kafka(
                         kafka -> kafka.getResources().setLimits(Map.of("memory", new Quantity("1Gi"))),
-                        "lowers the limit of memory" + of),
+                        "lowers the memory limit" + of),
                 kafka(
                         kafka -> kafka.setVolumeMounts(List.of()),
                         mounts().map(mount -> "changes the mount of " + mount + of)
@@ -188,7 +189,7 @@ class FixedPodsTest {
                         .getResources()
                         .setRequests(Map.of("cpu", new Quantity("much"))))))
                 .containsExactly(
-                        BROKERS + "resources.requests.cpu of container kafka: \"much\" is not a quantity; write e.g."
+                        BROKERS + "resources.requests.cpu of container kafka: \"much\" is not a quantity. Use e.g."
                                 + " 500m or 2Gi.");
     }
 

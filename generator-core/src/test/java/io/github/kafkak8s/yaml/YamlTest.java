@@ -237,7 +237,7 @@ class YamlTest {
     void refusesAKeyThatIsNoString() {
         assertThatThrownBy(() -> Yaml.readAll("a:\n- on: 1\n"))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("cannot be read as YAML: the key true is no string");
+                .hasMessage("cannot be read as YAML: the key true is not a string");
     }
 
     @Test

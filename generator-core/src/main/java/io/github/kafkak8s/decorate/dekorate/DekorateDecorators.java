@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Decorators of <a href="https://dekorate.io">Dekorate</a> as a {@link Decoration}. */
+/** Turns <a href="https://dekorate.io">Dekorate</a> decorators into a {@link Decoration}. */
 public final class DekorateDecorators {
     static {
         // Else Dekorate looks for a logger on the class path, and the one it finds prints.
@@ -21,14 +21,14 @@ public final class DekorateDecorators {
     private DekorateDecorators() {}
 
     /**
-     * Applies decorators in the order in which they are given, but for what their {@code before()} and {@code after()} say.
+     * Applies decorators in the given order, unless their {@code before()} and {@code after()} require a different order.
      *
-     * <p>Give a decorator the name of an object as {@code cluster.name() + "-broker"}. One without a name visits all objects;
-     * what it changes in {@code volumeClaimTemplates} is put back. Decorators that read the project that Dekorate is run on
-     * (such as {@code AddCommitIdAnnotationDecorator}) fail: there is none.
+     * <p>To select an object, pass its name to the decorator, e.g. {@code cluster.name() + "-broker"}. A decorator without a name
+     * visits all objects. Changes to {@code volumeClaimTemplates} are discarded. Decorators that read Dekorate's project, such as
+     * {@code AddCommitIdAnnotationDecorator}, fail because no such project exists.
      *
-     * @param decorators makes them for each rendering, and not earlier: some look for Dekorate's logger when they are
-     *     loaded
+     * @param decorators creates the decorators on each call. Do not create them earlier, because some look for Dekorate's logger
+     *     when their class is loaded
      */
     public static Decoration of(Supplier<List<? extends Decorator<?>>> decorators) {
         return objects -> {

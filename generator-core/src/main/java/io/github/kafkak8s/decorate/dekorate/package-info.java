@@ -1,2 +1,2 @@
-/** The only room that knows Dekorate: loaded where a user has it on the class path, and nowhere else. */
+/** Support for Dekorate. Only this package uses Dekorate, and it is loaded only if Dekorate is on your class path. */
 package io.github.kafkak8s.decorate.dekorate;
