@@ -66,7 +66,7 @@ final class Inventory {
                     && !LINE.matcher(line).matches()
                     && !MARKER.matcher(line).matches()) {
                 throw new OutputException("in " + folder + ", " + FILE + ", line " + (lines.indexOf(line) + 1) + ": \""
-                        + line + "\" is no hash with a file name. Restore the file from git.");
+                        + line + "\" is not a hash followed by a file name. Restore the file from Git.");
             }
         }
         return hashes(text);

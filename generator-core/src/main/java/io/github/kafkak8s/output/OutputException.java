@@ -27,7 +27,7 @@ public final class OutputException extends RuntimeException {
             return found.getFile() + (isFolder ? " is a folder and not a file" : " is a file and not a folder");
         }
         if (e instanceof AccessDeniedException denied) {
-            return "no permission for " + denied.getFile();
+            return "permission denied for " + denied.getFile();
         }
         if (e instanceof FileSystemException failed) {
             String why = failed.getReason() == null ? e.getClass().getSimpleName() : failed.getReason();

@@ -107,18 +107,19 @@ public final class OutputFolder {
         String inventory = locked("read", this::inventory);
         int format = RenderedFormat.of(inventory);
         if (format > RenderedFormat.CURRENT) {
-            return Optional.of(path + " has format " + format + ", and this version of kafka-k8s knows formats up to "
-                    + RenderedFormat.CURRENT
-                    + ". Use the version that wrote the folder, or a newer one. To go back to this"
-                    + " version, generate with -Dkafka-k8s.overwrite.");
+            return Optional.of(
+                    path + " has format " + format + ", but this version of kafka-k8s supports only formats up to "
+                            + RenderedFormat.CURRENT
+                            + ". Use the version that wrote the folder, or a newer one. To downgrade to this"
+                            + " version, run generate with -Dkafka-k8s.overwrite.");
         }
         return Origin.in(inventory)
                 .filter(rival)
-                .map(writer -> path + " is written by " + writer.title()
-                        + origin.map(mine -> ", and now also by " + mine.title())
+                .map(writer -> path + " was generated from " + writer.title()
+                        + origin.map(mine -> ", but " + mine.title() + " now uses the same folder")
                                 .orElse("")
-                        + ". Give one another outputDirectory, or its cluster another name. If the first is gone, take over the"
-                        + " folder: generate with -Dkafka-k8s.overwrite.");
+                        + ". Change the outputDirectory or the cluster name of one description. If the first description no longer"
+                        + " exists, run generate with -Dkafka-k8s.overwrite to take over the folder.");
     }
 
     /** Why {@link #write} will not replace what is there: which files somebody edited by hand, and what to do. */
@@ -144,8 +145,22 @@ public final class OutputFolder {
                         + " or overwrite with -Dkafka-k8s.overwrite.");
     }
 
+    /**
+     * A file in a cluster's folder that {@code generate} would not write again: one that no inventory lists, or one that was edited.
+     *
+     * @param cluster the parent of {@code manifests} and {@code chart}
+     */
+    public static Optional<Path> ownFileIn(Path cluster) {
+        return new OutputFolder(cluster).locked("read", () -> OwnFiles.first(cluster));
+    }
+
+    /** Whether Git merged two renderings in this folder, with or without conflicts. */
+    public boolean isMerged() {
+        return Inventory.isMerged(locked("read", this::inventory));
+    }
+
     /** A file without a hash is somebody's own. What Git merged of two renderings, or left to merge, is nobody's edit. */
-    private static boolean isEdited(String text, Set<String> hashes) {
+    static boolean isEdited(String text, Set<String> hashes) {
         return hashes.isEmpty()
                 || (hashes.size() == 1 && !hashes.contains(Sha256.hex(text)) && !Inventory.isMerge(text));
     }

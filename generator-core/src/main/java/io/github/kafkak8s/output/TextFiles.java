@@ -41,7 +41,7 @@ public final class TextFiles {
                 replace(folder.resolve(file.getKey()), bytes(file.getValue()));
             }
         } catch (IOException e) {
-            throw new OutputException("cannot write below " + folder, e);
+            throw new OutputException("cannot write to " + folder, e);
         }
     }
 
@@ -89,11 +89,11 @@ public final class TextFiles {
     public static String read(Path path) {
         try {
             if (Files.size(path) > MOST_BYTES) {
-                throw new OutputException(path + " has more than " + MOST_BYTES + " bytes.");
+                throw new OutputException(path + " is larger than " + MOST_BYTES + " bytes.");
             }
             return Files.readString(path);
         } catch (NoSuchFileException e) {
-            throw new OutputException("there is no file " + path + ".");
+            throw new OutputException("the file " + path + " does not exist.");
         } catch (IOException e) {
             throw new OutputException("cannot read " + path, e);
         }

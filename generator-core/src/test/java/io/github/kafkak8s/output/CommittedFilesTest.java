@@ -142,7 +142,8 @@ class CommittedFilesTest extends OutputFolderCase {
 
         assertThatThrownBy(() -> write(Map.of("a.yaml", "new\n")))
                 .isInstanceOf(OutputException.class)
-                .hasMessage("in " + folder
-                        + ", inventory.sha256, line 2: \"x\" is no hash with a file name. Restore the file from git.");
+                .hasMessage(
+                        "in " + folder
+                                + ", inventory.sha256, line 2: \"x\" is not a hash followed by a file name. Restore the file from Git.");
     }
 }

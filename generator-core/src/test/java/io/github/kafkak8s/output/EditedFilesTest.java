@@ -49,7 +49,7 @@ class EditedFilesTest extends OutputFolderCase {
         Files.write(inventory, ("\ufeff" + Files.readString(inventory)).getBytes(StandardCharsets.UTF_16LE));
         SortedMap<String, String> files = new TreeMap<>(Map.of("a.yaml", "new\n"));
 
-        assertThatThrownBy(() -> write(files)).hasMessageEndingWith("Restore the file from git.");
+        assertThatThrownBy(() -> write(files)).hasMessageEndingWith("Restore the file from Git.");
         assertThat(output.write(CLUSTER, files, true)).isEqualTo(Outcome.WRITTEN);
         assertThat(write(files)).isEqualTo(Outcome.UNCHANGED);
     }

@@ -25,11 +25,11 @@ class FolderFormatTest extends OutputFolderCase {
 
         assertThatThrownBy(() -> output.write(CLUSTER, CHANGED, false))
                 .isInstanceOf(OutputException.class)
-                .hasMessage(
-                        folder
-                                + " has format " + NEWER + ", and this version of kafka-k8s knows formats up to "
-                                + RenderedFormat.CURRENT + ". Use the version that wrote"
-                                + " the folder, or a newer one. To go back to this version, generate with -Dkafka-k8s.overwrite.");
+                .hasMessage(folder
+                        + " has format " + NEWER + ", but this version of kafka-k8s supports only formats up to "
+                        + RenderedFormat.CURRENT + ". Use the version that wrote"
+                        + " the folder, or a newer one. To downgrade to this"
+                        + " version, run generate with -Dkafka-k8s.overwrite.");
         assertThat(folder.resolve("a.yaml")).hasContent("a\n");
 
         output.write(CLUSTER, CHANGED, true);

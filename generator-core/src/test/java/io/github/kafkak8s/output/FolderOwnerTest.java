@@ -36,9 +36,10 @@ class FolderOwnerTest extends OutputFolderCase {
 
         assertThatThrownBy(() -> of(ORDERS, production::equals).write(CLUSTER, changed, false))
                 .isInstanceOf(OutputException.class)
-                .hasMessage(folder + " is written by com.example.Orders in com.example:production, and now also by"
-                        + " com.example.OrdersKafka in com.example:kafka. Give one another outputDirectory, or its cluster another"
-                        + " name. If the first is gone, take over the folder: generate with -Dkafka-k8s.overwrite.");
+                .hasMessage(folder + " was generated from com.example.Orders in com.example:production, but"
+                        + " com.example.OrdersKafka in com.example:kafka now uses the same folder."
+                        + " Change the outputDirectory or the cluster name of one description. If the first description no longer"
+                        + " exists, run generate with -Dkafka-k8s.overwrite to take over the folder.");
         assertThat(folder.resolve("a.yaml")).hasContent("a\n");
 
         of(ORDERS, production::equals).write(CLUSTER, changed, true);

@@ -33,6 +33,6 @@ class TextFilesTest {
     @Test
     void aMissingFileIsNamed() {
         assertThatThrownBy(() -> TextFiles.read(folder.resolve("running.yaml")))
-                .hasMessage("there is no file " + folder.resolve("running.yaml") + ".");
+                .hasMessage("the file " + folder.resolve("running.yaml") + " does not exist.");
     }
 }

@@ -15,7 +15,7 @@ import org.apache.maven.plugins.annotations.Parameter;
 /** Base of the goals that run Helm on the charts. */
 abstract class AbstractHelmMojo extends AbstractKafkaMojo {
 
-    /** A file of values, as for {@code helm install --values}. Default: the chart's own. */
+    /** A values file, as for {@code helm install --values}. Default: the chart's default values. */
     @Parameter(property = "kafka-k8s.values")
     private File values;
 
@@ -37,7 +37,7 @@ abstract class AbstractHelmMojo extends AbstractKafkaMojo {
             return Optional.of(Files.readString(values.toPath()));
         } catch (IOException e) {
             throw new MojoExecutionException(
-                    "kafka-k8s.values: cannot read " + values + ": " + e + ". Name a file of values in UTF-8.", e);
+                    "kafka-k8s.values: cannot read " + values + ": " + e + ". Specify a values file in UTF-8.", e);
         }
     }
 

@@ -6,8 +6,8 @@ import org.apache.maven.plugins.annotations.Mojo;
 import org.apache.maven.plugins.annotations.ResolutionScope;
 
 /**
- * Compiles, renders every cluster of the module in memory, and fails with a unified diff if the output folder holds
- * anything else. Writes nothing.
+ * Compiles the module and checks that the output folder matches the descriptions. If it does not, the goal fails and shows a unified
+ * diff. Writes nothing.
  */
 @Mojo(name = "check", requiresDependencyResolution = ResolutionScope.COMPILE_PLUS_RUNTIME, threadSafe = true)
 @Execute(phase = LifecyclePhase.PROCESS_CLASSES)

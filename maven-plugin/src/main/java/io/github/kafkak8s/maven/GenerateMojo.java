@@ -6,8 +6,8 @@ import org.apache.maven.plugins.annotations.Mojo;
 import org.apache.maven.plugins.annotations.ResolutionScope;
 
 /**
- * Compiles, and renders every cluster of the module into {@code <outputDirectory>/<cluster>/manifests/} and
- * {@code <outputDirectory>/<cluster>/chart/}.
+ * Compiles the module and writes the manifests and the Helm chart of each cluster to {@code <outputDirectory>/<cluster>/manifests/}
+ * and {@code chart/}. Refuses changes that could harm a running cluster.
  */
 @Mojo(name = "generate", requiresDependencyResolution = ResolutionScope.COMPILE_PLUS_RUNTIME, threadSafe = true)
 @Execute(phase = LifecyclePhase.PROCESS_CLASSES)

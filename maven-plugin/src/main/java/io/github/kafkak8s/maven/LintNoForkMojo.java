@@ -11,7 +11,7 @@ import org.apache.maven.plugins.annotations.LifecyclePhase;
 import org.apache.maven.plugins.annotations.Mojo;
 import org.apache.maven.plugins.annotations.ResolutionScope;
 
-/** Runs the linter, as {@code lint} does, without compiling first: to bind in the lifecycle. */
+/** Same as {@code lint}, but does not compile first. Use this goal in an execution in your POM. Default phase: {@code verify}. */
 @Mojo(
         name = "lint-no-fork",
         defaultPhase = LifecyclePhase.VERIFY,
@@ -27,14 +27,14 @@ public class LintNoForkMojo extends AbstractHelmMojo {
             List<String> messages = lint(definition, values);
             messages.forEach(message -> getLog().warn(definition.title() + ": " + message));
             if (messages.isEmpty()) {
-                getLog().info(definition.title() + ": helm lint has nothing to say.");
+                getLog().info(definition.title() + ": helm lint found no problems.");
             } else {
                 failed.add(definition.title());
             }
         }
         if (!failed.isEmpty()) {
-            throw new MojoFailureException("helm lint: the chart" + withValues() + " has problems: "
-                    + String.join(", ", failed) + ". They are above.");
+            throw new MojoFailureException("helm lint found problems in the chart of " + String.join(", ", failed)
+                    + withValues() + ". See the warnings above.");
         }
     }
 

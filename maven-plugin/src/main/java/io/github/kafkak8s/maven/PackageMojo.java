@@ -6,8 +6,8 @@ import org.apache.maven.plugins.annotations.Mojo;
 import org.apache.maven.plugins.annotations.ResolutionScope;
 
 /**
- * Compiles, and packs the Helm chart of every cluster of the module into {@code target/<cluster>-<version>.tgz}. Equal
- * descriptions and versions give equal bytes.
+ * Compiles the module and packages the Helm chart of each cluster as {@code target/<cluster>-<version>.tgz}. The same description
+ * and version always give the same bytes.
  */
 @Mojo(name = "package", requiresDependencyResolution = ResolutionScope.COMPILE_PLUS_RUNTIME, threadSafe = true)
 @Execute(phase = LifecyclePhase.PROCESS_CLASSES)

@@ -13,7 +13,7 @@ import org.apache.maven.plugins.annotations.Mojo;
 import org.apache.maven.plugins.annotations.Parameter;
 import org.apache.maven.plugins.annotations.ResolutionScope;
 
-/** Packs the charts, as {@code package} does, without compiling first: to bind in the lifecycle. */
+/** Same as {@code package}, but does not compile first. Use this goal in an execution in your POM. Default phase: {@code package}. */
 @Mojo(
         name = "package-no-fork",
         defaultPhase = LifecyclePhase.PACKAGE,
@@ -21,7 +21,10 @@ import org.apache.maven.plugins.annotations.ResolutionScope;
         threadSafe = true)
 public class PackageNoForkMojo extends AbstractKafkaMojo {
 
-    /** Where the archives go: {@code <chartArchiveDirectory>/<cluster>-<version>.tgz}, in a folder by environment if there is one. */
+    /**
+     * The folder for the packaged charts: {@code <chartArchiveDirectory>/<cluster>-<version>.tgz}. Each environment gets a
+     * subfolder.
+     */
     @Parameter(property = "kafka-k8s.chartArchiveDirectory", defaultValue = "${project.build.directory}")
     File chartArchiveDirectory;
 

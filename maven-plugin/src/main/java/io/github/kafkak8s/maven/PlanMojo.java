@@ -6,8 +6,8 @@ import org.apache.maven.plugins.annotations.Mojo;
 import org.apache.maven.plugins.annotations.ResolutionScope;
 
 /**
- * Compiles, and says what the description does to the clusters that run: for each object whether pods restart, records move, or nothing
- * happens, and the steps to take. Writes no manifests.
+ * Compiles the module and shows what applying the descriptions would do to running clusters. For each object, the plan shows whether
+ * pods restart, records move, or nothing happens. It also lists the steps to take. Writes no manifests.
  */
 @Mojo(name = "plan", requiresDependencyResolution = ResolutionScope.COMPILE_PLUS_RUNTIME, threadSafe = true)
 @Execute(phase = LifecyclePhase.PROCESS_CLASSES)

@@ -35,7 +35,7 @@ import org.apache.maven.plugins.annotations.Mojo;
 import org.apache.maven.plugins.annotations.Parameter;
 import org.apache.maven.plugins.annotations.ResolutionScope;
 
-/** Says what the description changes, as {@code plan} does, without compiling first: to bind in the lifecycle. */
+/** Same as {@code plan}, but does not compile first. Use this goal in an execution in your POM. Default phase: {@code verify}. */
 @Mojo(
         name = "plan-no-fork",
         defaultPhase = LifecyclePhase.VERIFY,
@@ -44,22 +44,23 @@ import org.apache.maven.plugins.annotations.ResolutionScope;
 public class PlanNoForkMojo extends AbstractOutputMojo {
 
     /**
-     * What runs: a revision of Git, e.g. {@code origin/main}; a folder with the manifests of one cluster or of several; a file with what {@code helm get manifest} prints; or
-     * the class of another description. Default: the manifests in the output folder.
+     * What to compare the descriptions with. Use a Git revision such as {@code origin/main}, or a folder with the manifests of one
+     * or more clusters. You can also use a file with the output of {@code helm get manifest}, or the class name of another
+     * description. Default: the manifests in the output folder.
      */
     @Parameter(property = "kafka-k8s.before")
     private String before;
 
     /**
-     * Also writes the plan to files: Markdown if their names end in {@code .md}, JSON for {@code .json}. One that several modules of a build
-     * name, with its whole path, has the plans of all.
+     * Files to which the plan is also written: Markdown for names that end in {@code .md}, JSON for {@code .json}. If several
+     * modules of a build use the same absolute path, that file contains the plans of all these modules.
      */
     @Parameter(property = "kafka-k8s.planFiles")
     private List<File> planFiles = List.of();
 
     /**
-     * Fails if the plan has this effect or a worse one: {@code dynamic}, {@code rolling-restart}, {@code recreation}, {@code data-move}, {@code
-     * one-way} or {@code refused}. Default: never.
+     * Fails the build if the plan has this effect or a worse one. From mildest to worst: {@code dynamic}, {@code rolling-restart},
+     * {@code recreation}, {@code data-move}, {@code one-way}, {@code refused}. By default, no effect fails the build.
      */
     @Parameter(property = "kafka-k8s.failOn")
     private String failOn;
@@ -83,15 +84,15 @@ public class PlanNoForkMojo extends AbstractOutputMojo {
                 .collect(Collectors.joining(", "));
         if (!worse.isEmpty()) {
             throw new MojoFailureException(
-                    worse + ". The plan is above; kafka-k8s.failOn=" + failOn + " fails the build for it.");
+                    worse + ". The build fails because of kafka-k8s.failOn=" + failOn + ". See the plan above.");
         }
     }
 
     private void refuseOtherFiles() throws MojoExecutionException {
         for (File file : planFiles) {
             if (!file.getName().matches(".+[.](md|json)")) {
-                throw new MojoExecutionException("kafka-k8s.planFiles: " + file.getName()
-                        + " ends neither in .md nor in .json. Use e.g. plan.md.");
+                throw new MojoExecutionException(
+                        "kafka-k8s.planFiles: " + file.getName() + " must end in .md or .json. Use e.g. plan.md.");
             }
         }
     }
@@ -103,7 +104,8 @@ public class PlanNoForkMojo extends AbstractOutputMojo {
         return Optional.of(Stream.of(Effect.values())
                 .filter(effect -> effect.toString().equals(failOn.strip().toLowerCase(Locale.ROOT)))
                 .findFirst()
-                .orElseThrow(() -> new MojoExecutionException("kafka-k8s.failOn: \"" + failOn + "\" is none of "
+                .orElseThrow(() -> new MojoExecutionException("kafka-k8s.failOn: \"" + failOn
+                        + "\" is not an effect. Use one of "
                         + Stream.of(Effect.values()).map(Effect::toString).collect(Collectors.joining(", ")) + ".")));
     }
 
@@ -156,9 +158,9 @@ public class PlanNoForkMojo extends AbstractOutputMojo {
     private List<Plan> plansSince(Map<String, String> running, RunningManifests source, List<Rendering> renderings)
             throws MojoExecutionException {
         if (!RunningCluster.of(Changes.readable(running, Map.of())).isComplete()) {
-            throw new MojoExecutionException(
-                    "kafka-k8s.before: " + before
-                            + " is not complete: a StatefulSet or its ConfigMap is missing, or cannot be read. Write it again.");
+            throw new MojoExecutionException("kafka-k8s.before: " + before
+                    + " is incomplete. A StatefulSet or its ConfigMap is missing or unreadable."
+                    + " Export or generate the manifests again.");
         }
         ChangeReport report = new ChangeReport(acceptedChanges);
         List<Plan> plans = new ArrayList<>();
@@ -180,8 +182,8 @@ public class PlanNoForkMojo extends AbstractOutputMojo {
 
     private MojoExecutionException nothing() {
         return new MojoExecutionException("kafka-k8s.before: " + before
-                + " has no StatefulSet that a description of this module renders, too, by namespace and name. So there is nothing to"
-                + " compare with.");
+                + " contains nothing to compare with. None of its StatefulSets has the same namespace and name as a StatefulSet"
+                + " of this module.");
     }
 
     /** Clusters that were rendered there, and are no more. */

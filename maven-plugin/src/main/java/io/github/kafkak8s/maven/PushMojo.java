@@ -6,8 +6,8 @@ import org.apache.maven.plugins.annotations.Mojo;
 import org.apache.maven.plugins.annotations.ResolutionScope;
 
 /**
- * Compiles, and pushes the Helm chart of every cluster of the module to an OCI registry, as {@code helm push} does. A version that is there
- * with other content is never replaced, unless it is a snapshot.
+ * Compiles the module and pushes the Helm chart of each cluster to an OCI registry, like {@code helm push}. If the registry already
+ * contains this version with different content, the goal fails. Only snapshot versions are replaced.
  */
 @Mojo(name = "push", requiresDependencyResolution = ResolutionScope.COMPILE_PLUS_RUNTIME, threadSafe = true)
 @Execute(phase = LifecyclePhase.PROCESS_CLASSES)

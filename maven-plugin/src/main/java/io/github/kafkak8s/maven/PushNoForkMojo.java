@@ -27,7 +27,7 @@ import org.eclipse.aether.RepositorySystemSession;
 import org.eclipse.aether.repository.AuthenticationContext;
 import org.eclipse.aether.repository.RemoteRepository;
 
-/** Pushes the charts, as {@code push} does, without compiling first: to bind in the lifecycle. */
+/** Same as {@code push}, but does not compile first. Use this goal in an execution in your POM. Default phase: {@code deploy}. */
 @Mojo(
         name = "push-no-fork",
         defaultPhase = LifecyclePhase.DEPLOY,
@@ -36,20 +36,24 @@ import org.eclipse.aether.repository.RemoteRepository;
 public class PushNoForkMojo extends PackageNoForkMojo {
 
     /**
-     * The folder of an OCI registry where the charts go, as for {@code helm push}: {@code oci://registry.example.com/charts}. It must hold
-     * no login.
+     * The OCI registry and path to push the charts to, as for {@code helm push}: {@code oci://registry.example.com/charts}. The URL
+     * must not contain credentials.
      */
     @Parameter(property = "kafka-k8s.registry")
     private String registry;
 
     /**
-     * Id of the {@code <server>} in Maven's settings.xml with the login. Default: the registry's host, with its port if it has one. Without
-     * such a server, the logins of {@code helm registry login} and {@code docker login} are used.
+     * The id of the {@code <server>} in Maven's settings.xml that contains the credentials for the registry. Default: the registry's
+     * host, with its port if it has one. If that default server does not exist, the plugin uses the credentials from
+     * {@code helm registry login} or {@code docker login}.
      */
     @Parameter(property = "kafka-k8s.registryServer")
     private String registryServer;
 
-    /** Also takes a registry with plain HTTP or an untrusted certificate. Others may then read the login, so only for tests. */
+    /**
+     * Allows a registry that uses plain HTTP or an untrusted certificate. Your credentials can then be intercepted, so use this only
+     * for tests.
+     */
     @Parameter(property = "kafka-k8s.insecureRegistry", defaultValue = "false")
     private boolean insecureRegistry;
 
@@ -86,8 +90,9 @@ public class PushNoForkMojo extends PackageNoForkMojo {
 
     private RegistryFolder folder() throws MojoExecutionException {
         if (registry == null) {
-            throw new MojoExecutionException("kafka-k8s.registry is not set. Say where the charts go, e.g."
-                    + " -Dkafka-k8s.registry=oci://registry.example.com/charts.");
+            throw new MojoExecutionException(
+                    "kafka-k8s.registry is not set. Set it to the registry for the charts, e.g."
+                            + " -Dkafka-k8s.registry=oci://registry.example.com/charts.");
         }
         try {
             return RegistryFolder.of(registry.strip());
@@ -107,7 +112,7 @@ public class PushNoForkMojo extends PackageNoForkMojo {
                 return Optional.of(new Login(
                         login.get(AuthenticationContext.USERNAME),
                         login.get(AuthenticationContext.PASSWORD),
-                        "the server " + id + " of Maven's settings.xml"));
+                        "the credentials of the server " + id + " in Maven's settings.xml"));
             }
         }
         if (registryServer != null) {

@@ -6,8 +6,8 @@ import org.apache.maven.plugins.annotations.Mojo;
 import org.apache.maven.plugins.annotations.ResolutionScope;
 
 /**
- * Compiles, renders the Helm chart of every cluster of the module with Helm, and shows what differs from the manifests,
- * object by object: nothing without a values file, or else what that file changes. Writes nothing.
+ * Compiles the module, renders the chart of each cluster with Helm, and shows how each object differs from the manifests. Use it to
+ * see the effect of a values file: with the default values, nothing differs. Writes nothing.
  */
 @Mojo(name = "template", requiresDependencyResolution = ResolutionScope.COMPILE_PLUS_RUNTIME, threadSafe = true)
 @Execute(phase = LifecyclePhase.PROCESS_CLASSES)

@@ -12,7 +12,7 @@ import org.apache.maven.plugins.annotations.Mojo;
 import org.apache.maven.plugins.annotations.Parameter;
 import org.apache.maven.plugins.annotations.ResolutionScope;
 
-/** Compares chart and manifests, as {@code template} does, without compiling first: to bind in the lifecycle. */
+/** Same as {@code template}, but does not compile first. Use this goal in an execution in your POM. Default phase: {@code verify}. */
 @Mojo(
         name = "template-no-fork",
         defaultPhase = LifecyclePhase.VERIFY,
@@ -20,11 +20,11 @@ import org.apache.maven.plugins.annotations.ResolutionScope;
         threadSafe = true)
 public class TemplateNoForkMojo extends AbstractHelmMojo {
 
-    /** The release to render. Default: the cluster's name. */
+    /** The name of the release to render. Default: the cluster's name. */
     @Parameter(property = "kafka-k8s.releaseName")
     private String releaseName;
 
-    /** The namespace of the release. Default: the cluster's. */
+    /** The namespace of the release. Default: the cluster's namespace. */
     @Parameter(property = "kafka-k8s.releaseNamespace")
     private String releaseNamespace;
 
@@ -35,14 +35,16 @@ public class TemplateNoForkMojo extends AbstractHelmMojo {
         for (Definition definition : found) {
             ChartComparison comparison = compare(definition, values);
             if (comparison.diff().isEmpty()) {
-                getLog().info(definition.title() + ": chart" + withValues() + " and manifests agree in "
+                getLog().info(definition.title() + ": the chart" + withValues() + " matches the manifests in all "
                         + comparison.objects() + " objects.");
             } else if (standard) {
-                getLog().error(definition.title() + ": from the manifests (a) to the chart (b):\n" + comparison.diff());
-                throw new MojoFailureException(definition.title() + ": the chart's own values do not render the"
-                        + " manifests. This is an error of kafka-k8s: please report the diff above.");
+                getLog().error(definition.title() + ": the manifests (a) differ from the chart (b):\n"
+                        + comparison.diff());
+                throw new MojoFailureException(
+                        definition.title() + ": with its default values, the chart does not match the"
+                                + " manifests. This is a bug in kafka-k8s. Please report it with the diff above.");
             } else {
-                getLog().info(definition.title() + ": from the manifests (a) to the " + comparison.objects()
+                getLog().info(definition.title() + ": the manifests (a) differ from the " + comparison.objects()
                         + " objects of the chart" + withValues() + " (b):\n" + comparison.diff());
             }
         }

@@ -6,7 +6,10 @@ import org.apache.maven.plugins.annotations.LifecyclePhase;
 import org.apache.maven.plugins.annotations.Mojo;
 import org.apache.maven.plugins.annotations.ResolutionScope;
 
-/** Checks all rules, as {@code validate} does, without compiling first: to bind in the lifecycle. */
+/**
+ * Same as {@code validate}, but does not compile first. Use this goal in an execution in your POM. Default phase:
+ * {@code process-classes}.
+ */
 @Mojo(
         name = "validate-no-fork",
         defaultPhase = LifecyclePhase.PROCESS_CLASSES,
@@ -16,6 +19,6 @@ public class ValidateNoForkMojo extends AbstractKafkaMojo {
 
     @Override
     void run(List<Definition> found) {
-        found.forEach(definition -> getLog().info(definition.title() + ": no problem."));
+        found.forEach(definition -> getLog().info(definition.title() + ": no problems found."));
     }
 }

@@ -40,14 +40,14 @@ class ChartGoalsIT {
 
         MavenRun same = MavenRun.of(project, "kafka-k8s:check", deploy);
         assertThat(same.exitCode()).as(same.output()).isZero();
-        assertThat(same.output()).contains("deploy/orders/chart is what the description renders.");
+        assertThat(same.output()).contains("deploy/orders/chart is up to date.");
 
         Path file = chart.resolve("Chart.yaml");
         Files.writeString(file, Files.readString(file).replace("name: orders\n", "name: mine\n"));
         MavenRun drift = MavenRun.of(project, "kafka-k8s:check", deploy);
         assertThat(drift.exitCode()).isNotZero();
         assertThat(drift.output())
-                .contains("deploy/orders/manifests is what the description renders.")
+                .contains("deploy/orders/manifests is up to date.")
                 .contains("--- a/Chart.yaml", "-name: mine\n+name: orders\n");
 
         MavenRun without = MavenRun.of(project, "kafka-k8s:check", deploy, "-Dkafka-k8s.chart=false");
@@ -100,7 +100,7 @@ class ChartGoalsIT {
 
         assertThat(agreed.exitCode()).as(agreed.output()).isZero();
         assertThat(agreed.output())
-                .containsPattern("orders \\(OrdersKafka\\): chart and manifests agree in \\d+ objects\\.");
+                .containsPattern("orders \\(OrdersKafka\\): the chart matches the manifests in all \\d+ objects\\.");
     }
 
     /** Maven 4 has other class loaders than the Maven of the other tests, and Helm has one of its own. */
@@ -139,7 +139,7 @@ class ChartGoalsIT {
         MavenRun run = MavenRun.of(project, "kafka-k8s:lint");
 
         assertThat(run.exitCode()).as(run.output()).isZero();
-        assertThat(run.output()).contains("orders (OrdersKafka): helm lint has nothing to say.");
+        assertThat(run.output()).contains("orders (OrdersKafka): helm lint found no problems.");
         assertThat(project.resolve("target/kafka-k8s")).doesNotExist();
     }
 

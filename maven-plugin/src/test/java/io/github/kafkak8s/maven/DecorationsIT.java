@@ -106,8 +106,8 @@ class DecorationsIT {
         assertThat(run.exitCode()).isNotZero();
         assertThat(run.output()).contains("""
                 mine (MineKafka): 2 problems
-                [ERROR]   decorations[0] on StatefulSet/mine-broker: changes spec.replicas, from which other objects follow.""", """
-                [ERROR]   decorations[1]: finds no Secret. Remove it.""");
+                [ERROR]   decorations[0] on StatefulSet/mine-broker: changes spec.replicas, which other objects depend on.""", """
+                [ERROR]   decorations[1]: finds no Secret. Remove the decoration.""");
         assertThat(project.resolve("target/kafka-k8s")).doesNotExist();
     }
 
@@ -132,7 +132,7 @@ class DecorationsIT {
     private void assertChartAgrees() {
         MavenRun template = MavenRun.of(project, "kafka-k8s:template");
         assertThat(template.exitCode()).as(template.output()).isZero();
-        assertThat(template.output()).contains("mine (MineKafka): chart and manifests agree in ");
+        assertThat(template.output()).contains("mine (MineKafka): the chart matches the manifests in all ");
     }
 
     private void addToPom(String before, String text) throws IOException {

@@ -47,9 +47,9 @@ class EnvironmentsIT {
 
         assertThat(generated.exitCode()).as(generated.output()).isZero();
         assertThat(generated.output())
-                .contains("staging/dev (Staging): the first rendering in ")
-                .doesNotContain("production/dev (Production): the first rendering")
-                .contains("[WARNING] " + project.toRealPath().resolve("deploy/dev") + " was generated, but no");
+                .contains("staging/dev (Staging): no earlier manifests exist")
+                .doesNotContain("production/dev (Production): no earlier manifests exist")
+                .contains("[WARNING] " + project.toRealPath().resolve("deploy/dev") + " is no longer generated");
         assertThat(project.resolve("deploy/staging/dev/manifests/60-statefulset-dev-broker.yaml"))
                 .content()
                 .contains("  namespace: staging\n");

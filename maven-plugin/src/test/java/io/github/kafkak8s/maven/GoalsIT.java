@@ -73,14 +73,14 @@ class GoalsIT {
         MavenRun missing = MavenRun.withoutCharts(project, "kafka-k8s:check", deploy);
         assertThat(missing.exitCode()).isNotZero();
         assertThat(missing.output())
-                .contains("nothing is rendered yet in ", "mvn kafka-k8s:generate")
+                .contains("nothing has been generated in ", "mvn kafka-k8s:generate")
                 .doesNotContain("+++ b/");
 
         assertThat(MavenRun.withoutCharts(project, "kafka-k8s:generate", deploy).exitCode())
                 .isZero();
         MavenRun same = MavenRun.withoutCharts(project, "kafka-k8s:check", deploy);
         assertThat(same.exitCode()).as(same.output()).isZero();
-        assertThat(same.output()).contains("is what the description renders.");
+        assertThat(same.output()).contains("manifests is up to date.");
 
         Files.writeString(brokers, Files.readString(brokers).replace("replicas: 5", "replicas: 4"));
         MavenRun drift = MavenRun.withoutCharts(project, "kafka-k8s:check", deploy);
@@ -88,7 +88,7 @@ class GoalsIT {
         assertThat(drift.output())
                 .contains("--- a/" + BROKERS, "+++ b/" + BROKERS, "-  replicas: 4\n+  replicas: 5\n")
                 .contains(BROKERS + " was edited by hand")
-                .doesNotContain("inventory.sha256", "Render with kafka-k8s:generate");
+                .doesNotContain("inventory.sha256", "Run mvn kafka-k8s:generate and commit");
 
         MavenRun plan = MavenRun.withoutCharts(project, "kafka-k8s:plan", deploy);
         assertThat(plan.output())
@@ -143,7 +143,7 @@ class GoalsIT {
         MavenRun run = MavenRun.withoutCharts(project, "kafka-k8s:generate");
 
         assertThat(run.exitCode()).isNotZero();
-        assertThat(run.output()).contains("dev (Twin): DevKafka describes a cluster of this name too");
+        assertThat(run.output()).contains("dev (Twin): DevKafka describes a cluster with the same name");
     }
 
     @Test
@@ -192,7 +192,8 @@ class GoalsIT {
         assertThat(other.exitCode()).isNotZero();
         assertThat(other.output())
                 .contains(
-                        "dev (Production): ", "is written by com.example.kafka.Renamed in com.example:kafka-dev, and");
+                        "dev (Production): ",
+                        "was generated from com.example.kafka.Renamed in com.example:kafka-dev, but");
     }
 
     @Test
@@ -220,8 +221,8 @@ class GoalsIT {
 
         assertThat(run.exitCode()).as(run.output()).isZero();
         assertThat(run.output())
-                .contains(
-                        "[WARNING] " + project.toRealPath().resolve("target/kafka-k8s/dev") + " was generated, but no");
+                .contains("[WARNING] " + project.toRealPath().resolve("target/kafka-k8s/dev")
+                        + " is no longer generated");
     }
 
     @Test

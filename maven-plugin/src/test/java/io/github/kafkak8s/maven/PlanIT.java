@@ -90,7 +90,7 @@ class PlanIT {
         assertThat(changed.output())
                 .contains("payments (PaymentsKafka): rolling-restart, 3 pods restart")
                 .contains("kubectl apply --server-side -k deploy/payments/manifests")
-                .contains("payments (PaymentsKafka): rolling-restart, old: one-way. The plan is above");
+                .contains("payments (PaymentsKafka): rolling-restart, old: one-way. The build fails because of");
         assertThat(project.resolve("plan.md"))
                 .content()
                 .contains("| rolling-restart | StatefulSet `payments-broker` |")
@@ -102,9 +102,9 @@ class PlanIT {
     @Test
     void whatIsNowhereIsSaid() {
         assertThat(plan("-Dkafka-k8s.before=no-such-branch").output())
-                .contains("kafka-k8s.before: \"no-such-branch\" is no file, no folder, no class of a description");
+                .contains("kafka-k8s.before: \"no-such-branch\" is not a file, a folder, a description class");
         assertThat(plan("-Dkafka-k8s.failOn=restart").output())
-                .contains("kafka-k8s.failOn: \"restart\" is none of none, dynamic, rolling-restart");
+                .contains("kafka-k8s.failOn: \"restart\" is not an effect. Use one of none, dynamic, rolling-restart");
     }
 
     @Test
@@ -119,6 +119,6 @@ class PlanIT {
 
         assertThat(other.exitCode()).isNotZero();
         assertThat(other.output())
-                .contains("kafka-k8s.before: other has no StatefulSet that a description of this module renders");
+                .contains("kafka-k8s.before: other contains nothing to compare with. None of its StatefulSets");
     }
 }

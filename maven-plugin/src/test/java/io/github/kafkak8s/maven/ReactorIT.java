@@ -80,7 +80,9 @@ class ReactorIT {
         assertThat(run.exitCode()).as(run.output()).isZero();
         assertThat(manifest("one")).exists();
         assertThat(manifest("two")).exists();
-        assertThat(run.output()).containsOnlyOnce("one (One): no problem.").doesNotContain(">>>");
+        assertThat(run.output())
+                .containsOnlyOnce("one (One): no problems found.")
+                .doesNotContain(">>>");
     }
 
     /** Both wrote the folder, one after the other or at the same time, and the second one won. */
@@ -95,17 +97,17 @@ class ReactorIT {
         assertThat(refused.output())
                 .contains(
                         "one (Two): ",
-                        "is written by com.example.One in com.example:one, and now also by com.example.Two in"
-                                + " com.example:two. Give one another outputDirectory");
+                        "was generated from com.example.One in com.example:one, but com.example.Two in"
+                                + " com.example:two now uses the same folder. Change the outputDirectory");
         assertThat(MavenRun.withoutCharts(root, "kafka-k8s:check", deploy, "-pl", "two", "-am")
                         .output())
-                .contains("is written by com.example.One in com.example:one");
+                .contains("was generated from com.example.One in com.example:one");
 
         Files.writeString(root.resolve("two/src/main/java/com/example/Two.java"), CLUSTER.formatted("Two", "two"));
         MavenRun apart = MavenRun.withoutCharts(root, "kafka-k8s:generate", deploy);
 
         assertThat(apart.exitCode()).as(apart.output()).isZero();
-        assertThat(apart.output()).doesNotContain("was generated, but no definition");
+        assertThat(apart.output()).doesNotContain("is no longer generated");
     }
 
     /** Each has a folder of its own, and nothing tells whether both are applied to one Kubernetes cluster. */
@@ -117,7 +119,8 @@ class ReactorIT {
                 root, "kafka-k8s:generate", "kafka-k8s:plan", "-Dkafka-k8s.planFiles=" + root.resolve("plan.md"));
 
         assertThat(run.exitCode()).as(run.output()).isZero();
-        assertThat(run.output()).contains("one (Two): one (One) of one renders StatefulSets of the same names.");
+        assertThat(run.output())
+                .contains("one (Two): one (One) in the module one has StatefulSets with the same names.");
         assertThat(root.resolve("plan.md")).content().contains("### one (One)", "### one (Two)");
     }
 

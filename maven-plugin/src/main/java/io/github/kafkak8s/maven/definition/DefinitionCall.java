@@ -47,9 +47,8 @@ final class DefinitionCall {
             return new Definition(
                     type, cluster, Target.of(definition), decorations(definition), new TreeMap<>(), List.of());
         } catch (NoSuchMethodException e) {
-            throw new DefinitionException(
-                    name + " cannot be rendered: it is not public, or has no public constructor without"
-                            + " parameters. Give it both, or make it abstract if others extend it.");
+            throw new DefinitionException(name + " must be public and have a public constructor without parameters."
+                    + " If it is only a base class, make it abstract.");
         } catch (InvocationTargetException e) {
             throw failed(name, e.getCause());
         } catch (DefinitionException e) {

@@ -74,7 +74,7 @@ public final class DefinitionFinder implements AutoCloseable {
                     if (DefinitionCall.isDefinition(type)) {
                         definitions.add(DefinitionCall.of(type, failures));
                     } else if (!named.isEmpty()) {
-                        throw new DefinitionException(name + " is no public, concrete class that implements "
+                        throw new DefinitionException(name + " is not a public, concrete class that implements "
                                 + KafkaClusterDefinition.class.getName() + ".");
                     }
                 } catch (DefinitionException e) {
@@ -138,7 +138,7 @@ public final class DefinitionFinder implements AutoCloseable {
         Matcher version = CLASS_FILE_VERSION.matcher(e.getMessage());
         String needed =
                 version.find() ? "Java " + (Integer.parseInt(version.group(1)) - CLASS_FILE_OFFSET) : "a newer Java";
-        return name + " was compiled for " + needed + ", and Maven runs on " + running + ". Run Maven on " + needed
+        return name + " was compiled for " + needed + ", but Maven runs on Java " + running + ". Run Maven on " + needed
                 + " or newer, or set maven.compiler.release to " + running + ".";
     }
 }

@@ -27,8 +27,8 @@ public final class DefinitionProblems {
             }
             if (other != null) {
                 reports.add(definition.title() + ": " + other.type().getSimpleName()
-                        + " describes a cluster of this name too, and both have one output folder. Give each a name of its"
-                        + " own, or an environment: override environment() in both.");
+                        + " describes a cluster with the same name, so both would use the same output folder. Rename one"
+                        + " cluster, or override environment() in both classes.");
             } else if (problems.isEmpty()) {
                 byKubernetesCluster
                         .computeIfAbsent(definition.target().kubernetesCluster(), cluster -> new ArrayList<>())

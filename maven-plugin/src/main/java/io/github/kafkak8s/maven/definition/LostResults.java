@@ -92,9 +92,8 @@ final class LostResults extends ClassVisitor {
     }
 
     private void lost(int line, String call) {
-        found.add(source + ":" + line + ": what " + call
-                + " returns is lost, so this line changes nothing. Go on with the copy"
-                + " that it returns: write one chain, or assign it.");
+        found.add(source + ":" + line + ": the result of " + call
+                + " is not used, so this line has no effect. Chain the calls, or assign the result.");
     }
 
     /** What {@link Extensible} returns is of a type that the compiler erases. */

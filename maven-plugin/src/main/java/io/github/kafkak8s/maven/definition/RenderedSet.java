@@ -27,10 +27,10 @@ public record RenderedSet(String module, String cluster, String name) {
         return own.stream()
                 .flatMap(set -> all.stream()
                         .filter(other -> other.name.equals(set.name) && !other.module.equals(set.module))
-                        .map(other -> set.cluster + ": " + other.cluster + " of " + other.module
-                                + " renders StatefulSets of the same names. If both are applied to one Kubernetes cluster, the last one"
-                                + " replaces the other, and brokers may go with their records. If not, override kubernetesCluster() in"
-                                + " both."))
+                        .map(other -> set.cluster + ": " + other.cluster + " in the module " + other.module
+                                + " has StatefulSets with the same names. In the same Kubernetes cluster, one would replace the other,"
+                                + " and you could lose brokers and their records. If they run in different Kubernetes clusters,"
+                                + " override kubernetesCluster() in both descriptions."))
                 .distinct()
                 .collect(Collectors.joining("\n"));
     }

@@ -19,12 +19,12 @@ public record Target(String environment, String kubernetesCluster) {
         if (!LINE.matcher(Objects.requireNonNull(kubernetesCluster, "kubernetesCluster() returned null"))
                 .matches()) {
             throw new IllegalArgumentException(
-                    "kubernetesCluster(): has a line break or another control character. Use e.g. \"prod-eu\".");
+                    "kubernetesCluster(): contains a line break or another control character. Use e.g. \"prod-eu\".");
         }
         if (!FOLDER.matcher(Objects.requireNonNull(environment, "environment() returned null"))
                 .matches()) {
             throw new IllegalArgumentException("environment(): \"" + environment
-                    + "\" is not a valid name of a folder: letters, digits, \"-\" and \"_\". Use e.g. \"production\".");
+                    + "\" is not a valid folder name. Use letters, digits, \"-\" and \"_\", e.g. \"production\".");
         }
     }
 

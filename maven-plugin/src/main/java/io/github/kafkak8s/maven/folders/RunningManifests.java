@@ -75,9 +75,9 @@ public record RunningManifests(Path project, String name) {
         } catch (MojoExecutionException e) {
             throw new MojoExecutionException(
                     "kafka-k8s.before: \"" + name
-                            + "\" is no file, no folder, no class of a description in this module, and no revision that Git knows in "
+                            + "\" is not a file, a folder, a description class of this module, or a Git revision in "
                             + project
-                            + ". In a pipeline, fetch it first: git fetch --depth=1 origin main, and name it FETCH_HEAD. ("
+                            + ". In a pipeline, run git fetch --depth=1 origin main first, and use FETCH_HEAD. ("
                             + e.getMessage() + ")",
                     e);
         }
@@ -98,7 +98,8 @@ public record RunningManifests(Path project, String name) {
             }
             return files;
         } catch (IOException e) {
-            throw new MojoExecutionException("cannot read " + folder + " of " + name + ": " + e.getMessage(), e);
+            throw new MojoExecutionException(
+                    "cannot read " + folder + " in the revision " + name + ": " + e.getMessage(), e);
         }
     }
 
@@ -123,7 +124,7 @@ public record RunningManifests(Path project, String name) {
             String errors = new String(git.getErrorStream().readAllBytes(), StandardCharsets.UTF_8).strip();
             if (git.waitFor() != 0) {
                 throw new MojoExecutionException(
-                        "this fails: " + String.join(" ", command) + (errors.isEmpty() ? "" : ": " + errors));
+                        String.join(" ", command) + " failed" + (errors.isEmpty() ? "" : ": " + errors));
             }
             return output;
         } catch (IOException e) {

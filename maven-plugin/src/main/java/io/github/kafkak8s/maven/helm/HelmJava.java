@@ -29,9 +29,9 @@ public final class HelmJava implements Helm {
             library = found.load();
         } catch (LinkageError | IllegalStateException e) {
             throw new LibraryException(
-                    "Helm's library " + found.getBinaryName() + " does not load: " + e.getMessage()
-                            + ". It needs glibc 2.34 on Linux, and 100 MB in a temporary folder (java.io.tmpdir) from which"
-                            + " programs may be run.",
+                    "Helm's library " + found.getBinaryName() + " cannot be loaded: " + e.getMessage()
+                            + ". It needs 100 MB in a temporary folder (java.io.tmpdir) that allows running programs."
+                            + " On Linux, it also needs glibc 2.34 or newer.",
                     e);
         }
     }

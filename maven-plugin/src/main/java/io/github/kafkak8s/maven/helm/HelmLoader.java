@@ -35,7 +35,7 @@ public final class HelmLoader {
         if (!PLATFORMS.contains(platform)) {
             throw new LibraryException("Helm has no library for " + os + " on " + arch + ", only for "
                     + String.join(", ", PLATFORMS)
-                    + ". Use the helm program on the chart that kafka-k8s:generate writes.");
+                    + ". Run the helm command yourself on the chart that kafka-k8s:generate writes.");
         }
         return platform;
     }

@@ -51,7 +51,7 @@ public record Libraries(RepositorySystem system, RepositorySystemSession session
             if (e.getCause() instanceof LibraryException reason) {
                 throw reason;
             }
-            throw new LibraryException(group + ":" + artifacts.get(0) + " does not load: " + e, e);
+            throw new LibraryException(group + ":" + artifacts.get(0) + " cannot be loaded: " + e, e);
         }
     }
 
@@ -72,14 +72,14 @@ public record Libraries(RepositorySystem system, RepositorySystemSession session
             return urls;
         } catch (DependencyResolutionException e) {
             throw new LibraryException(
-                    "this goal needs " + last + ", and Maven cannot get it: "
+                    "this goal needs " + last + ", and Maven cannot download it: "
                             + e.getMessage().replaceFirst("\\.$", "")
                             + (session.isOffline()
-                                    ? ". Run the goal once without -o; from then on it works offline."
-                                    : ". Let a repository of plugins offer it, and what it depends on."),
+                                    ? ". Run the goal once without -o. After that, it works offline."
+                                    : ". Make this artifact and its dependencies available in a plugin repository."),
                     e);
         } catch (MalformedURLException e) {
-            throw new LibraryException(last + " does not load: " + e, e);
+            throw new LibraryException(last + " cannot be loaded: " + e, e);
         }
     }
 

@@ -38,8 +38,8 @@ public record ChartPush(String title, ChartReference reference, ChartArtifact ch
                     missing.add(push);
                 }
                 if (same.isEmpty() && stored.isPresent() && !push.reference.isSnapshot()) {
-                    problems.add(push.title + ": " + push.reference + " is in the registry already, with other content"
-                            + " that may be installed. Give the project a new version.");
+                    problems.add(push.title + ": " + push.reference + " already exists in the registry with different"
+                            + " content, and may be in use. Give the project a new version.");
                 }
             } catch (LibraryException e) {
                 problems.add(e.getMessage());

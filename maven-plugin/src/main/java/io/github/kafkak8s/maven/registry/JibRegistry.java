@@ -59,11 +59,11 @@ public final class JibRegistry implements Registry {
             connection.disconnect();
         } catch (SSLException e) {
             throw new LibraryException(
-                    "no TLS connection with " + registry + ": " + e.getMessage()
-                            + ". If a CA of your own signed its certificate,"
-                            + " name a store that has it, as for Maven's repositories: -Djavax.net.ssl.trustStore=FILE"
+                    "cannot open a TLS connection to " + registry + ": " + e.getMessage()
+                            + ". If a private CA signed the registry's certificate,"
+                            + " specify a trust store that contains this CA, as for Maven repositories: -Djavax.net.ssl.trustStore=FILE"
                             + " -Djavax.net.ssl.trustStorePassword=PASSWORD."
-                            + " If it speaks plain HTTP, allow that: -Dkafka-k8s.insecureRegistry.",
+                            + " If the registry uses plain HTTP, add -Dkafka-k8s.insecureRegistry.",
                     e);
         } catch (IOException e) {
             throw new LibraryException("cannot reach " + registry + ": " + e, e);
@@ -78,11 +78,12 @@ public final class JibRegistry implements Registry {
                         .retrieve(event -> {});
                 if (stored.isPresent()) {
                     return stored.map(
-                            found -> new Login(found.getUsername(), found.getPassword(), "the login of " + file));
+                            found -> new Login(found.getUsername(), found.getPassword(), "the credentials in " + file));
                 }
             } catch (IOException | IllegalArgumentException e) {
                 // Not the cause: it may quote the file.
-                throw new LibraryException("cannot read the logins of " + file + ". Is it JSON?");
+                throw new LibraryException(
+                        "cannot read the credentials in " + file + ". Check that the file is valid JSON.");
             }
         }
         return Optional.empty();
@@ -147,7 +148,7 @@ public final class JibRegistry implements Registry {
         } catch (IOException | RegistryException | DigestException e) {
             if (e instanceof RegistryAuthenticationFailedException && e.getCause() == null) {
                 // Its message quotes what was sent, which may be the login itself.
-                throw new LibraryException(access.registry() + " gives no token for " + visitor() + ".");
+                throw new LibraryException(access.registry() + " issued no token for " + visitor() + ".");
             }
             throw new LibraryException(message(reference, e), e);
         } finally {
@@ -171,17 +172,19 @@ public final class JibRegistry implements Registry {
         String answer = answer(response.get());
         return switch (response.get().getStatusCode()) {
             case HttpURLConnection.HTTP_UNAUTHORIZED ->
-                login.map(known -> access.registry() + " refuses " + known + answer)
-                        .orElseGet(() -> access.registry() + " wants a login" + answer + " Add a <server> with the id "
-                                + access.registry() + " to Maven's settings.xml, or run: helm registry login "
-                                + access.registry());
-            case HttpURLConnection.HTTP_FORBIDDEN -> reference + ": " + visitor() + " may not push there" + answer;
-            default -> reference + ": the registry refuses it" + answer;
+                login.map(known -> access.registry() + " rejects " + known + answer)
+                        .orElseGet(() ->
+                                access.registry() + " requires credentials" + answer + " Add a <server> with the id "
+                                        + access.registry() + " to Maven's settings.xml, or run: helm registry login "
+                                        + access.registry());
+            case HttpURLConnection.HTTP_FORBIDDEN ->
+                reference + ": the registry denies push access for " + visitor() + answer;
+            default -> reference + ": the registry rejects the request" + answer;
         };
     }
 
     private String visitor() {
-        return login.map(Login::toString).orElse("someone without a login");
+        return login.map(Login::toString).orElse("anonymous users");
     }
 
     private static Optional<ResponseException> response(Throwable e) {

@@ -23,8 +23,8 @@ public record RegistryFolder(String registry, String path) {
         Matcher parts = URL.matcher(url);
         if (!parts.matches()) {
             throw new IllegalArgumentException("\"" + url.replaceFirst("//.*@", "//***@")
-                    + "\" is not the URL of a folder in a registry. Use e.g. oci://registry.example.com/charts, with a path in"
-                    + " lower case, and without a login or a version.");
+                    + "\" is not a valid registry URL. Use e.g. oci://registry.example.com/charts, with a lower-case path"
+                    + " and without credentials or a version.");
         }
         return new RegistryFolder(parts.group(1), (parts.group(2) + "/").substring(1));
     }

@@ -106,14 +106,12 @@ class BrokenDefinitionsTest extends CompiledDefinitions {
 
         finder(List.of()).find(failures);
 
-        String fix =
-                " returns is lost, so this line changes nothing. Go on with the copy that it returns: write one chain, or"
-                        + " assign it.";
+        String fix = " is not used, so this line has no effect. Chain the calls, or assign the result.";
         assertThat(failures)
                 .extracting(Throwable::getMessage)
                 .containsExactlyInAnyOrder(
-                        "Setters.java:5: what KafkaCluster.version" + fix,
-                        "Setters.java:7: what BrokerConfig.numPartitions" + fix);
+                        "Setters.java:5: the result of KafkaCluster.version" + fix,
+                        "Setters.java:7: the result of BrokerConfig.numPartitions" + fix);
     }
 
     /** The compiler erases the types that these methods return. */
@@ -136,9 +134,9 @@ class BrokenDefinitionsTest extends CompiledDefinitions {
         assertThat(failures)
                 .extracting(Throwable::getMessage)
                 .satisfiesExactlyInAnyOrder(
-                        one -> assertThat(one).startsWith("Adders.java:5: what Brokers.hostAlias returns is lost"),
+                        one -> assertThat(one).startsWith("Adders.java:5: the result of Brokers.hostAlias is not used"),
                         other -> assertThat(other)
-                                .startsWith("Adders.java:6: what Decorations.acceptUnrestricted returns is lost"));
+                                .startsWith("Adders.java:6: the result of Decorations.acceptUnrestricted is not used"));
     }
 
     @Test
@@ -188,9 +186,8 @@ class BrokenDefinitionsTest extends CompiledDefinitions {
 
     @Test
     void aClassThatCannotBeMadeIsNamed() throws Exception {
-        String message =
-                " cannot be rendered: it is not public, or has no public constructor without parameters. Give it"
-                        + " both, or make it abstract if others extend it.";
+        String message = " must be public and have a public constructor without parameters."
+                + " If it is only a base class, make it abstract.";
         compile(
                 "Parameter",
                 "public class Parameter implements KafkaClusterDefinition { public Parameter(int n) {}"
@@ -228,7 +225,7 @@ class BrokenDefinitionsTest extends CompiledDefinitions {
 
         int running = Runtime.version().feature();
         refused()
-                .hasMessage("com.acme.Newer was compiled for Java 55, and Maven runs on " + running
+                .hasMessage("com.acme.Newer was compiled for Java 55, but Maven runs on Java " + running
                         + ". Run Maven on Java 55 or newer, or set maven.compiler.release to " + running + ".");
     }
 

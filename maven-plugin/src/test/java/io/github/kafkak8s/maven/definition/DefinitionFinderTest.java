@@ -44,7 +44,7 @@ class DefinitionFinderTest extends CompiledDefinitions {
         assertThatThrownBy(() -> find(finder(List.of("com.acme.Three"))))
                 .hasMessage("com.acme.Three is not on the module's class path.");
         assertThatThrownBy(() -> find(finder(List.of("java.lang.String"))))
-                .hasMessage("java.lang.String is no public, concrete class that implements"
+                .hasMessage("java.lang.String is not a public, concrete class that implements"
                         + " io.github.kafkak8s.model.KafkaClusterDefinition.");
     }
 
@@ -67,8 +67,9 @@ class DefinitionFinderTest extends CompiledDefinitions {
 
         compile("Outside", source.formatted("Outside", "../x"));
         refused()
-                .hasMessage("com.acme.Outside failed: environment(): \"../x\" is not a valid name of a folder: letters,"
-                        + " digits, \"-\" and \"_\". Use e.g. \"production\".");
+                .hasMessage(
+                        "com.acme.Outside failed: environment(): \"../x\" is not a valid folder name. Use letters, digits,"
+                                + " \"-\" and \"_\", e.g. \"production\".");
     }
 
     @Test

@@ -48,7 +48,7 @@ class LostResultsTest {
 
         assertThat(LostResults.in(reference(two + "V")))
                 .singleElement(as(InstanceOfAssertFactories.STRING))
-                .contains("what BrokerConfig.set returns is lost");
+                .contains("the result of BrokerConfig.set is not used");
         assertThat(LostResults.in(reference(two + "Ljava/lang/Object;"))).isEmpty();
     }
 

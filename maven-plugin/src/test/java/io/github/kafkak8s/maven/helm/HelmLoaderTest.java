@@ -27,7 +27,7 @@ class HelmLoaderTest {
         assertThatThrownBy(() -> HelmLoader.platform("Linux", "s390x"))
                 .isInstanceOf(LibraryException.class)
                 .hasMessage("Helm has no library for Linux on s390x, only for linux-amd64, linux-arm64, darwin-amd64,"
-                        + " darwin-arm64, windows-amd64. Use the helm program on the chart that kafka-k8s:generate"
+                        + " darwin-arm64, windows-amd64. Run the helm command yourself on the chart that kafka-k8s:generate"
                         + " writes.");
     }
 }

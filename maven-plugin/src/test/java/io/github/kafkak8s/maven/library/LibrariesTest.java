@@ -12,7 +12,7 @@ import org.eclipse.aether.resolution.DependencyResolutionException;
 import org.eclipse.aether.resolution.DependencyResult;
 import org.junit.jupiter.api.Test;
 
-/** A Maven that cannot get a library says what to do. */
+/** A Maven that cannot download a library says what to do. */
 class LibrariesTest {
     private final DefaultRepositorySystemSession session = MavenRepositorySystemUtils.newSession();
 
@@ -23,15 +23,16 @@ class LibrariesTest {
         assertThatThrownBy(this::load)
                 .isInstanceOf(LibraryException.class)
                 .hasMessageMatching(
-                        "this goal needs com\\.marcnuri\\.helm-java:linux-amd64:[0-9.]+, and Maven cannot get"
-                                + " it: not there\\. Run the goal once without -o; from then on it works offline\\.");
+                        "this goal needs com\\.marcnuri\\.helm-java:linux-amd64:[0-9.]+, and Maven cannot download it: not"
+                                + " there\\. Run the goal once without -o\\. After that, it works offline\\.");
     }
 
     @Test
     void online() {
         assertThatThrownBy(this::load)
                 .isInstanceOf(LibraryException.class)
-                .hasMessageEndingWith(": not there. Let a repository of plugins offer it, and what it depends on.");
+                .hasMessageEndingWith(
+                        ": not there. Make this artifact and its dependencies available in a plugin repository.");
     }
 
     private void load() throws LibraryException {

@@ -93,10 +93,10 @@ class JibRegistryTest {
         assertThatThrownBy(() -> push(fresh, push("a", "1.0.0", "new"), push("b", "1.0.0", "new")))
                 .isInstanceOf(LibraryException.class)
                 .hasMessage(
-                        "a: %1$s/charts/a:1.0.0 is in the registry already, with other content that may be installed."
+                        "a: %1$s/charts/a:1.0.0 already exists in the registry with different content, and may be in use."
                                         .formatted(registries.open())
                                 + " Give the project a new version.\n"
-                                + "b: %1$s/charts/b:1.0.0 is in the registry already, with other content that may be installed."
+                                + "b: %1$s/charts/b:1.0.0 already exists in the registry with different content, and may be in use."
                                         .formatted(registries.open())
                                 + " Give the project a new version.");
         assertThat(registry(registries.open(), Optional.empty()).find(fresh.reference()))
@@ -129,13 +129,14 @@ class JibRegistryTest {
                 .isPresent();
         assertThatThrownBy(
                         () -> registry(host, Optional.of(login("ann", "wrong"))).find(push.reference()))
-                .hasMessage(host + " refuses the test's login (401: authentication required).");
+                .hasMessage(host + " rejects the test's login (401: authentication required).");
         assertThatThrownBy(() -> registry(host, Optional.empty()).find(push.reference()))
-                .hasMessage(host + " wants a login (401: authentication required). Add a <server> with the id " + host
-                        + " to Maven's settings.xml, or run: helm registry login " + host);
+                .hasMessage(host + " requires credentials (401: authentication required). Add a <server> with the id "
+                        + host + " to Maven's settings.xml, or run: helm registry login " + host);
         assertThatThrownBy(() -> registry(host, Optional.of(login("reader", "secret:reader")))
                         .push(push.reference(), push.chart()))
-                .hasMessage(push.reference() + ": the test's login may not push there (403: push is denied).");
+                .hasMessage(push.reference()
+                        + ": the registry denies push access for the test's login (403: push is denied).");
     }
 
     @Test
@@ -143,7 +144,7 @@ class JibRegistryTest {
         Path stored = Files.writeString(folder.resolve("config.json"), "{\"auths\": {\"a\": {\"auth\": \"c2VjcmV0\"");
 
         assertThatThrownBy(() -> registry(registries.open(), Optional.empty(), stored))
-                .hasMessage("cannot read the logins of " + stored + ". Is it JSON?")
+                .hasMessage("cannot read the credentials in " + stored + ". Check that the file is valid JSON.")
                 .hasNoCause();
     }
 
@@ -155,7 +156,7 @@ class JibRegistryTest {
         Registry registry = registry(registries.token(), Optional.empty(), stored);
 
         assertThatThrownBy(() -> registry.find(reference))
-                .hasMessage(registries.token() + " gives no token for the login of " + stored + ".")
+                .hasMessage(registries.token() + " issued no token for the credentials in " + stored + ".")
                 .hasNoCause();
     }
 
@@ -170,8 +171,8 @@ class JibRegistryTest {
     void plainHttpMustBeAllowed() {
         assertThatThrownBy(() ->
                         new JibRegistry(new RegistryAccess(registries.open(), false, Optional.empty(), List.of())))
-                .hasMessageStartingWith("no TLS connection with " + registries.open() + ": ")
-                .hasMessageEndingWith("allow that: -Dkafka-k8s.insecureRegistry.");
+                .hasMessageStartingWith("cannot open a TLS connection to " + registries.open() + ": ")
+                .hasMessageEndingWith("plain HTTP, add -Dkafka-k8s.insecureRegistry.");
     }
 
     private static Map<String, String> push(ChartPush... charts) throws LibraryException {

@@ -36,8 +36,8 @@ class RegistryFolderTest {
         assertThatThrownBy(() -> RegistryFolder.of(url))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage("\"" + url.replaceFirst("//.*@", "//***@")
-                        + "\" is not the URL of a folder in a registry. Use e.g. oci://registry.example.com/charts, with a"
-                        + " path in lower case, and without a login or a version.");
+                        + "\" is not a valid registry URL. Use e.g. oci://registry.example.com/charts, with a lower-case path"
+                        + " and without credentials or a version.");
     }
 
     @Test
