@@ -4,6 +4,7 @@ import io.github.kafkak8s.changes.Changes;
 import io.github.kafkak8s.changes.ClaimTemplates;
 import io.github.kafkak8s.maven.definition.Definition;
 import io.github.kafkak8s.maven.folders.ChangeReport;
+import io.github.kafkak8s.maven.folders.ComparedFolders;
 import io.github.kafkak8s.maven.folders.FolderOwners;
 import io.github.kafkak8s.maven.folders.RenderedFolders;
 import io.github.kafkak8s.output.OutputFolder;
@@ -23,17 +24,17 @@ import org.apache.maven.plugins.annotations.Parameter;
 /** Base of the goals that write or compare the output folder. */
 abstract class AbstractOutputMojo extends AbstractKafkaMojo {
 
-    /** Whether the plain manifests are written and compared: {@code <cluster>/manifests/}. */
+    /** Whether {@code generate} writes, and {@code check} compares, the manifests in {@code <cluster>/manifests/}. */
     @Parameter(property = "kafka-k8s.manifests", defaultValue = "true")
     private boolean manifests;
 
-    /** Whether the Helm chart is written and compared: {@code <cluster>/chart/}. */
+    /** Whether {@code generate} writes, and {@code check} compares, the Helm chart in {@code <cluster>/chart/}. */
     @Parameter(property = "kafka-k8s.chart", defaultValue = "true")
     private boolean chart;
 
     /**
-     * Changes that would cost a running cluster its records, and that are meant: the tokens that the refusal of {@code generate}
-     * names, e.g. {@code fewer-brokers:orders-broker:3}.
+     * Refused changes that you want to make anyway, although they could harm a running cluster. Copy their names from the error
+     * message of {@code generate}, e.g. {@code fewer-brokers:orders-broker:3}.
      */
     @Parameter(property = "kafka-k8s.acceptedChanges")
     List<String> acceptedChanges = List.of();
@@ -54,8 +55,8 @@ abstract class AbstractOutputMojo extends AbstractKafkaMojo {
     final List<Rendering> render(List<Definition> found) throws MojoExecutionException {
         if (!manifests && !chart) {
             throw new MojoExecutionException(
-                    "kafka-k8s.manifests and kafka-k8s.chart are both false: nothing is left to do. Set one to true, or"
-                            + " skip the goal with kafka-k8s.skip.");
+                    "kafka-k8s.manifests and kafka-k8s.chart are both false, so there is nothing to do. Set one of them to true,"
+                            + " or skip the goal with kafka-k8s.skip.");
         }
         return render(found, manifests, chart);
     }
@@ -86,8 +87,8 @@ abstract class AbstractOutputMojo extends AbstractKafkaMojo {
     final ChangeReport changes(List<Definition> found, List<Rendering> renderings) {
         if (!manifests) {
             getLog().info(
-                            "Without manifests (kafka-k8s.manifests=false) nothing is compared with what runs. The chart itself"
-                                    + " refuses some changes at helm upgrade.");
+                            "With kafka-k8s.manifests=false, the plugin does not check for changes that could harm a running cluster."
+                                    + " The chart itself refuses some of these changes during helm upgrade.");
         }
         return changes(found, renderings, rendered());
     }
@@ -111,14 +112,14 @@ abstract class AbstractOutputMojo extends AbstractKafkaMojo {
             }
             List<Path> replaced = folders.replacedBy(definition.folder(), rendered, owners::isLeft);
             if (replaced.isEmpty()) {
-                getLog().info(definition.title() + ": the first rendering in " + rendering.path()
-                        + ", so there is nothing to compare with.");
+                getLog().info(definition.title()
+                        + ": no earlier manifests exist, so there is nothing to compare with.");
                 continue;
             }
             if (isInPlace && !replaced.contains(rendering.path())) {
                 getLog().info(definition.title() + ": compared with "
                         + replaced.stream().map(Path::toString).collect(Collectors.joining(" and "))
-                        + ", whose place it takes.");
+                        + ", which the new folder replaces.");
             }
             List<SortedMap<String, String>> running = replaced.stream()
                     .map(old -> new OutputFolder(old).committed())
@@ -130,8 +131,17 @@ abstract class AbstractOutputMojo extends AbstractKafkaMojo {
                             .map(old -> Changes.between(old, rendering.files()))
                             .reduce(Changes::withRefusalsOf)
                             .orElseThrow());
+            report.comparedWith(
+                    definition, new ComparedFolders(replaced, folders.version().isPresent()));
         }
         return report;
+    }
+
+    /** The refused changes, and what to do about them. In the build folder, {@code generate} refuses nothing. */
+    final String refusals(ChangeReport report) {
+        return isScratch()
+                ? report.risks(this::inBuild)
+                : report.refusals(this::inBuild, generateWithout("before|planFiles|failOn|acceptedChanges"));
     }
 
     /** Fails with the reasons for which folders may not be replaced: before the first one is, or some would be new beside old ones. */

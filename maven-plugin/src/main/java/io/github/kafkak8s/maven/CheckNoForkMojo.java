@@ -12,7 +12,7 @@ import org.apache.maven.plugins.annotations.LifecyclePhase;
 import org.apache.maven.plugins.annotations.Mojo;
 import org.apache.maven.plugins.annotations.ResolutionScope;
 
-/** Compares, as {@code check} does, without compiling first: to bind in the lifecycle. */
+/** Same as {@code check}, but does not compile first. Use this goal in an execution in your POM. Default phase: {@code verify}. */
 @Mojo(
         name = "check-no-fork",
         defaultPhase = LifecyclePhase.VERIFY,
@@ -30,17 +30,17 @@ public class CheckNoForkMojo extends AbstractOutputMojo {
             Definition definition = rendering.definition();
             if (rendering.folder().committed().isEmpty()) {
                 drifts.add(definition.title());
-                getLog().error(definition.title() + ": nothing is rendered yet in " + rendering.path()
-                        + ". Run mvn kafka-k8s:generate and commit it.");
+                getLog().error(definition.title() + ": nothing has been generated in " + rendering.path()
+                        + " yet. Run mvn kafka-k8s:generate and commit the result.");
                 continue;
             }
             String diff = rendering.folder().diff(definition.cluster(), rendering.files());
             if (diff.isEmpty()) {
-                getLog().info(definition.title() + ": " + rendering.path() + " is what the description renders.");
+                getLog().info(definition.title() + ": " + rendering.path() + " is up to date.");
             } else {
                 drifts.add(definition.title());
-                getLog().error(definition.title() + ": from " + rendering.path()
-                        + " (a) to what the description renders (b):\n" + diff);
+                getLog().error(definition.title() + ": " + rendering.path()
+                        + " (a) differs from what generate would write (b):\n" + diff);
                 Optional<String> edited = rendering.folder().edited(rendering.files());
                 if (edited.isPresent()) {
                     getLog().error(edited.get());
@@ -49,17 +49,17 @@ public class CheckNoForkMojo extends AbstractOutputMojo {
             }
         }
         ChangeReport changes = changes(found, renderings);
-        if (changes.refusals().isEmpty()) {
-            changes.log(getLog());
+        if (changes.hasRefusals()) {
+            getLog().error(refusals(changes));
         } else {
-            getLog().error(changes.refusals());
+            changes.log(getLog());
         }
         if (!drifts.isEmpty()) {
-            throw new MojoFailureException("not what the description renders: " + String.join(", ", drifts)
-                    + ". What differs is above. "
+            throw new MojoFailureException("the generated files are out of date for " + String.join(", ", drifts)
+                    + ". See the differences above. "
                     + (byHand
-                            ? "What to do with the edit stands below it."
-                            : "Render with kafka-k8s:generate and commit."));
+                            ? "Some files were edited by hand: follow the advice below their diff."
+                            : "Run mvn kafka-k8s:generate and commit the result."));
         }
     }
 }

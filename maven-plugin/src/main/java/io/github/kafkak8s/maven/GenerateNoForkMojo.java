@@ -11,7 +11,10 @@ import org.apache.maven.plugins.annotations.Mojo;
 import org.apache.maven.plugins.annotations.Parameter;
 import org.apache.maven.plugins.annotations.ResolutionScope;
 
-/** Renders every cluster of the module, as {@code generate} does, without compiling first: to bind in the lifecycle. */
+/**
+ * Same as {@code generate}, but does not compile first. Use this goal in an execution in your POM. Default phase:
+ * {@code process-classes}.
+ */
 @Mojo(
         name = "generate-no-fork",
         defaultPhase = LifecyclePhase.PROCESS_CLASSES,
@@ -19,7 +22,10 @@ import org.apache.maven.plugins.annotations.ResolutionScope;
         threadSafe = true)
 public class GenerateNoForkMojo extends AbstractOutputMojo {
 
-    /** Replaces files that were edited by hand, were there before, or that another module, another definition or a newer version wrote, too. */
+    /**
+     * Allows {@code generate} to replace files that were edited by hand or that it did not generate. Also allows it to replace
+     * folders written by another module, another description or a newer version of kafka-k8s.
+     */
     @Parameter(property = "kafka-k8s.overwrite", defaultValue = "false")
     private boolean overwrite;
 
@@ -35,11 +41,12 @@ public class GenerateNoForkMojo extends AbstractOutputMojo {
                             .or(() -> rendering.folder().edited(rendering.files())));
         }
         ChangeReport changes = changes(found, renderings);
-        if (!changes.refusals().isEmpty()) {
+        if (changes.hasRefusals()) {
             if (!isScratch()) {
-                throw new MojoFailureException(changes.refusals());
+                throw new MojoFailureException(refusals(changes));
             }
-            getLog().warn(changes.refusals() + "\nWritten all the same: nobody commits the build folder.");
+            getLog().warn(refusals(changes)
+                    + "\nThe files are written anyway, because they are in the build folder, which is not committed.");
         }
         changes.log(getLog());
         for (Definition definition : found) {
@@ -58,7 +65,8 @@ public class GenerateNoForkMojo extends AbstractOutputMojo {
                             : rendering.files().size() + " files in ")
                     + rendering.path()
                     + (outcome == OutputFolder.Outcome.MERGED
-                            ? ". Git had merged two renderings there, so all is rendered again: git add solves the conflicts."
+                            ? ". Git had merged two versions of this folder, so it was generated again."
+                                    + " Run git add to mark the conflicts as resolved."
                             : ""));
         }
     }

@@ -6,7 +6,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -49,8 +51,9 @@ class ChangesIT {
         MavenRun refused = run("generate");
         assertThat(refused.exitCode()).isNotZero();
         assertThat(refused.output())
-                .contains("payments (PaymentsKafka): 1 change puts the running cluster at risk", VOTERS)
-                .contains("-Dkafka-k8s.acceptedChanges=" + VOTERS);
+                .contains("payments (PaymentsKafka): 1 change is refused, because it could harm a cluster", VOTERS)
+                .contains("  mvn kafka-k8s:generate -Dkafka-k8s.chart=false " + DEPLOY + " -Dkafka-k8s.acceptedChanges="
+                        + VOTERS);
         assertThat(SampleProject.read(project.resolve("deploy"))).isEqualTo(committed);
 
         MavenRun checked = run("check");
@@ -63,7 +66,38 @@ class ChangesIT {
 
         MavenRun again = run("generate", "-Dkafka-k8s.acceptedChanges=" + VOTERS);
         assertThat(again.exitCode()).as(again.output()).isZero();
-        assertThat(again.output()).contains("[WARNING] kafka-k8s.acceptedChanges has " + VOTERS);
+        assertThat(again.output()).contains("[WARNING] kafka-k8s.acceptedChanges contains " + VOTERS);
+    }
+
+    /** A new user generates once, applies nothing, and then changes the description. */
+    @Test
+    void theFirstLineOfARefusalTellsHowToStartAgain() throws IOException {
+        edit("KRaft.dedicated(3)", "KRaft.dedicated(7)");
+
+        MavenRun refused = run("generate");
+        assertThat(refused.exitCode()).isNotZero();
+        assertThat(refused.output().lines().filter(line -> line.startsWith("[ERROR]")))
+                .first()
+                .asString()
+                .endsWith(
+                        "payments (PaymentsKafka): 1 change is refused, because it could harm a cluster that runs from"
+                                + " deploy/payments. If no cluster runs from this folder, delete the folder and run generate again.");
+
+        delete(project.resolve("deploy/payments"));
+
+        MavenRun again = run("generate");
+        assertThat(again.exitCode()).as(again.output()).isZero();
+        assertThat(project.resolve("deploy/payments/manifests/60-statefulset-payments-controller.yaml"))
+                .content()
+                .contains("  replicas: 7\n");
+    }
+
+    private static void delete(Path folder) throws IOException {
+        try (Stream<Path> paths = Files.walk(folder)) {
+            for (Path path : paths.sorted(Comparator.reverseOrder()).toList()) {
+                Files.delete(path);
+            }
+        }
     }
 
     /** Kubernetes refuses them, and they matter only for new claims. */
@@ -133,6 +167,7 @@ class ChangesIT {
 
         assertThat(refused.exitCode()).isNotZero();
         assertThat(refused.output()).contains("name (removed:payments): from payments to billing.");
+        assertThat(refused.output()).contains("a cluster that runs from deploy/payments. If no cluster runs");
         assertThat(project.resolve("deploy/billing")).doesNotExist();
     }
 }

@@ -3,6 +3,7 @@ package io.github.kafkak8s.maven.folders;
 import io.github.kafkak8s.changes.Changes;
 import io.github.kafkak8s.changes.finding.Refusal;
 import io.github.kafkak8s.maven.definition.Definition;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -11,13 +12,19 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.maven.plugin.logging.Log;
 
 /** Says what new renderings mean for the clusters that run the committed ones. */
 public final class ChangeReport {
+    private static final String HARM = " could harm a cluster that runs from ";
+
     private final Map<String, Changes> byTitle = new LinkedHashMap<>();
     private final Map<String, Map<String, String>> replaced = new HashMap<>();
+    private final Map<String, ComparedFolders> compared = new HashMap<>();
     private final Set<String> accepted;
     private final Set<String> unused;
 
@@ -59,27 +66,50 @@ public final class ChangeReport {
         return byTitle.getOrDefault(title, Changes.none());
     }
 
-    /** All refusals of all clusters, and how to accept them; empty if there are none. */
-    public String refusals() {
+    /** Keeps the folders with which a cluster was compared. Messages about its refusals name them. */
+    public void comparedWith(Definition definition, ComparedFolders folders) {
+        compared.put(definition.title(), folders);
+    }
+
+    /** Whether a change of any cluster is refused and not accepted. */
+    public boolean hasRefusals() {
+        return byTitle.values().stream().anyMatch(changes -> !changes.refusals().isEmpty());
+    }
+
+    /**
+     * The refusals of all clusters, and how to accept them. The plugin cannot know whether a folder was ever applied, so the first line
+     * for each cluster tells users what to do if it was not.
+     *
+     * @param name how the message names a path
+     * @param generate the command that renders the same, without accepted changes
+     */
+    public String refusals(Function<Path, String> name, String generate) {
+        String tokens = byTitle.values().stream()
+                .flatMap(changes -> Stream.concat(changes.accepted().stream(), changes.refusals().stream()))
+                .map(Refusal::token)
+                .distinct()
+                .collect(Collectors.joining(","));
+        return list((count, folders) ->
+                        (count == 1 ? "1 change is refused, because it" : count + " changes are refused, because they")
+                                + HARM + folders.names(name) + ". " + folders.wayOut(name))
+                + "\nTo make the changes anyway, run:\n  " + generate + " -Dkafka-k8s.acceptedChanges=" + tokens
+                + "\nAlso use this command if you are undoing a change that you generated but never applied.";
+    }
+
+    /** The same changes as a warning, for a folder that is written anyway. */
+    public String risks(Function<Path, String> name) {
+        return list(
+                (count, folders) -> count + (count == 1 ? " change" : " changes") + HARM + folders.names(name) + ".");
+    }
+
+    private String list(BiFunction<Integer, ComparedFolders, String> heading) {
         List<String> lines = new ArrayList<>();
-        List<String> tokens = new ArrayList<>();
         byTitle.forEach((title, changes) -> {
-            List<Refusal> refusals = changes.refusals();
-            if (!refusals.isEmpty()) {
-                lines.add(title + ": " + refusals.size() + (refusals.size() == 1 ? " change puts" : " changes put")
-                        + " the running cluster at risk");
-                refusals.forEach(refusal -> {
-                    lines.add("  " + refusal);
-                    tokens.add(refusal.token());
-                });
+            if (!changes.refusals().isEmpty()) {
+                lines.add(title + ": " + heading.apply(changes.refusals().size(), compared.get(title)));
+                changes.refusals().forEach(refusal -> lines.add("  " + refusal));
             }
         });
-        if (!lines.isEmpty()) {
-            lines.add(
-                    "Accept this only if you mean all of it, if nothing runs from this folder yet, or if it undoes what"
-                            + " was never applied: mvn kafka-k8s:generate -Dkafka-k8s.acceptedChanges="
-                            + tokens.stream().distinct().collect(Collectors.joining(",")));
-        }
         return String.join("\n", lines);
     }
 
@@ -94,7 +124,7 @@ public final class ChangeReport {
 
     /** Says which tokens accept nothing: mistyped, or left from before. */
     public void warnOfUnused(Log log) {
-        unused.forEach(token -> log.warn("kafka-k8s.acceptedChanges has " + token
-                + ", but nothing of this module is refused so any more. Remove it."));
+        unused.forEach(token -> log.warn("kafka-k8s.acceptedChanges contains " + token
+                + ", which matches no refused change in this module. Remove it."));
     }
 }
