@@ -20,6 +20,8 @@ class DocumentsTest {
     private static final Pattern HEADING = Pattern.compile("^#+ (.+)$", Pattern.MULTILINE);
     private static final Pattern SCRIPT = Pattern.compile("`(tools/[A-Za-z0-9./-]+)`");
     private static final Pattern PROFILE = Pattern.compile("(?<= )-P([a-z0-9]+)");
+    /** The namespace of a Helm release, or of a description. */
+    private static final Pattern QUICK_START = Pattern.compile("(?:helm install .* -n |Namespace.created\\(\")([a-z-]+)");
     /** In an example of a change: a file, and the lines that it gets. */
     private static final Pattern ADDED = Pattern.compile("(?m)^ (?://|#) (\\S+)\n((?:[+].*\n)+)");
 
@@ -60,6 +62,16 @@ class DocumentsTest {
                             .map(line -> line.substring(1).strip())
                             .toList());
         }
+    }
+
+    /** Deleting the namespace of one quick start must not delete the cluster of the other. */
+    @Test
+    void theQuickStartsHaveDifferentNamespaces() throws IOException {
+        String readme = Files.readString(Samples.root().resolve("README.md"));
+
+        assertThat(QUICK_START.matcher(readme).results().map(namespace -> namespace.group(1)))
+                .hasSize(2)
+                .doesNotHaveDuplicates();
     }
 
     @ParameterizedTest
