@@ -19,6 +19,8 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.lang.model.element.Element;
+import javax.lang.model.element.ExecutableElement;
+import javax.lang.model.element.TypeElement;
 
 /** The comment of one element as Markdown. */
 final class Markdown extends SimpleDocTreeVisitor<String, Void> {
@@ -52,9 +54,10 @@ final class Markdown extends SimpleDocTreeVisitor<String, Void> {
         List<String> conditions = new ArrayList<>();
         for (DocTree tag : comment.getBlockTags()) {
             if (tag instanceof ParamTree param && !param.isTypeParameter()) {
-                conditions.add("`" + param.getName() + "`: " + text(param.getDescription()));
+                conditions.add(withPeriod("`" + param.getName() + "`: " + text(param.getDescription())));
             } else if (tag instanceof ThrowsTree refusal) {
-                conditions.add("Refused " + text(refusal.getDescription()));
+                conditions.add(withPeriod("Throws `"
+                        + refusal.getExceptionName().getSignature() + "` " + text(refusal.getDescription())));
             }
         }
         return conditions;
@@ -96,7 +99,13 @@ final class Markdown extends SimpleDocTreeVisitor<String, Void> {
     @Override
     public String visitReference(ReferenceTree reference, Void none) {
         String name = reference.getSignature().replaceFirst("^#", "").replaceFirst("^([a-z0-9]+[.])+", "");
-        return linked("`" + name.replace('#', '.') + "`", reference);
+        // Like its heading, a method is named after the type on which a reader calls it.
+        String label = comments.target(element, comment, reference)
+                .filter(ExecutableElement.class::isInstance)
+                .map(method ->
+                        name.replaceFirst(".+#", Members.spoken((TypeElement) method.getEnclosingElement()) + "."))
+                .orElse(name.replace('#', '.'));
+        return linked("`" + label + "`", reference);
     }
 
     private String linked(String label, ReferenceTree reference) {
@@ -134,6 +143,10 @@ final class Markdown extends SimpleDocTreeVisitor<String, Void> {
     @Override
     protected String defaultAction(DocTree other, Void none) {
         return other.toString();
+    }
+
+    private static String withPeriod(String text) {
+        return text.endsWith(".") ? text : text + ".";
     }
 
     private static String spaced(String text) {

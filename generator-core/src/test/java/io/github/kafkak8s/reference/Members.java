@@ -14,6 +14,7 @@ import javax.lang.model.type.ArrayType;
 import javax.lang.model.type.DeclaredType;
 import javax.lang.model.type.TypeKind;
 import javax.lang.model.type.TypeMirror;
+import javax.lang.model.type.WildcardType;
 import javax.lang.model.util.ElementFilter;
 
 /** What somebody who writes a description uses of its types. */
@@ -88,13 +89,31 @@ final class Members {
         return Stream.concat(
                         method.getParameters().stream().map(Element::asType),
                         isFluent(of, method) ? Stream.of() : Stream.of(method.getReturnType()))
-                .map(type -> type instanceof ArrayType array ? array.getComponentType() : type)
-                .flatMap(type -> type instanceof DeclaredType declared
-                        ? Stream.concat(Stream.of(type), declared.getTypeArguments().stream())
-                        : Stream.of())
-                .filter(DeclaredType.class::isInstance)
-                .map(type -> (TypeElement) ((DeclaredType) type).asElement())
+                .flatMap(Members::named)
                 .distinct();
+    }
+
+    /** A type, or that of an array's elements, and its type arguments at any depth. */
+    private static Stream<TypeElement> named(TypeMirror type) {
+        if (type instanceof ArrayType array) {
+            return named(array.getComponentType());
+        }
+        if (type instanceof WildcardType wildcard) {
+            return Stream.of(wildcard.getExtendsBound(), wildcard.getSuperBound())
+                    .flatMap(Members::named);
+        }
+        return type instanceof DeclaredType declared
+                ? Stream.concat(
+                        Stream.of((TypeElement) declared.asElement()),
+                        declared.getTypeArguments().stream().flatMap(Members::named))
+                : Stream.of();
+    }
+
+    /** What a description imports to write the {@linkplain #name name} of a type. */
+    static String imported(TypeElement type) {
+        return type.getEnclosingElement() instanceof TypeElement outer
+                ? imported(outer)
+                : type.getQualifiedName().toString();
     }
 
     private static String shortened(TypeMirror type) {

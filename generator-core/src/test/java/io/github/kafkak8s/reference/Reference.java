@@ -23,17 +23,28 @@ import javax.lang.model.util.ElementFilter;
 
 /** The pages of docs/reference about the description: each public type and option, from its documentation comment. */
 final class Reference {
-    private static final String NOTICE =
-            "Each option is a method of the type before its dot. This page is generated from the comments of the source.";
+    /** The site hides its edit button on pages with the first four words. */
+    private static final String NOTICE = "This page is generated from the Javadoc in the module `description`.";
+
+    private static final String PARTS = """
+
+            ## Types that options make
+
+            You rarely need to name these types in a description. Most of them hold the values that you set with the methods above.
+
+            | Type | Purpose |
+            |---|---|
+            """;
 
     /**
      * One page.
      *
      * @param title its heading
+     * @param note a paragraph after the imports; may be missing
      * @param sections types by what a reader looks for
      * @param parts types that no description names
      */
-    record Page(String title, Map<String, List<String>> sections, List<String> parts) {
+    record Page(String title, String note, Map<String, List<String>> sections, List<String> parts) {
         Page {
             parts = parts == null ? List.of() : parts;
         }
@@ -98,7 +109,7 @@ final class Reference {
     /** The text of a page. */
     String text(String file) {
         Page page = plan.get(file);
-        StringBuilder text = new StringBuilder("# " + page.title() + "\n\n" + NOTICE + "\n");
+        StringBuilder text = new StringBuilder("# " + page.title() + "\n\n" + opening(page));
         page.sections().forEach((title, names) -> {
             text.append("\n## ").append(title).append("\n\n");
             text.append(markdown(file, types.get(names.get(0)))
@@ -107,7 +118,35 @@ final class Reference {
                     .append("\n");
             withNested(names).forEach(type -> text.append(options(file, type)).append(constants(file, type)));
         });
-        return text + parts(file, page);
+        return text + parts(file, page) + "\n---\n\n" + NOTICE + "\n";
+    }
+
+    /** How to read the headings, with the page's first one as the example, and the imports. */
+    private String opening(Page page) {
+        List<TypeElement> explained = withNested(
+                page.sections().values().stream().flatMap(List::stream).toList());
+        String example = explained.stream()
+                .flatMap(type -> Members.options(type).stream().map(option -> heading(type, option)))
+                .findFirst()
+                .orElseThrow();
+        return "Headings such as `" + example
+                + "` are Java methods, which you can call with these imports:\n\n"
+                + "```java\n" + imports(explained) + "```\n"
+                + (page.note() == null ? "" : "\n" + page.note() + "\n");
+    }
+
+    /** Of the types in headings and signatures. */
+    private String imports(List<TypeElement> explained) {
+        return explained.stream()
+                .flatMap(type -> Stream.concat(
+                        Stream.of(types.get(Members.spoken(type))),
+                        Members.options(type).stream().flatMap(option -> Members.types(type, option))))
+                .map(Members::imported)
+                .filter(name -> !name.matches("java[.]lang[.]\\w+"))
+                .distinct()
+                .sorted()
+                .map(name -> "import " + name + ";\n")
+                .collect(Collectors.joining());
     }
 
     private List<TypeElement> withNested(List<String> names) {
@@ -145,7 +184,7 @@ final class Reference {
             comment.conditions()
                     .forEach(condition -> text.append("- ").append(condition).append("\n"));
             String more = Stream.concat(types, comment.references()).collect(Collectors.joining(", "));
-            text.append(more.isEmpty() ? "" : "- See " + more + "\n");
+            text.append(more.isEmpty() ? "" : "- See also " + more + ".\n");
         });
         return text.toString().stripTrailing() + "\n";
     }
@@ -178,10 +217,7 @@ final class Reference {
                 : parts.stream()
                         .map(type -> "| `" + Members.name(type) + "` | "
                                 + markdown(file, type).map(Markdown::summary).orElse("") + " |\n")
-                        .collect(Collectors.joining(
-                                "",
-                                "\n## Types that options make\n\nA description seldom names them.\n\n| Type | What it is |\n|---|---|\n",
-                                ""));
+                        .collect(Collectors.joining("", PARTS, ""));
     }
 
     private Optional<Markdown> markdown(String file, Element element) {
