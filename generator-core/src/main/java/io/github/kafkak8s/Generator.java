@@ -19,25 +19,26 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.function.Function;
 
-/** The way from a description to files, for callers without Maven. */
+/** Generates manifests and charts from a description, for programs that do not use the Maven plugin. */
 public final class Generator {
     private Generator() {}
 
     /**
-     * Renders plain Kubernetes manifests: text by file name. Equal descriptions give equal bytes, whatever the machine,
-     * locale or time zone.
+     * Renders plain Kubernetes manifests, and returns the content of each file by its name. The same description always
+     * produces the same bytes, regardless of machine, locale or time zone.
      *
-     * @throws InvalidClusterException if the description breaks a rule, with all problems
+     * @throws InvalidClusterException if the description is invalid; the exception lists all problems
      */
     public static SortedMap<String, String> manifests(KafkaCluster cluster) {
         return manifests(cluster, same -> Decorations.none());
     }
 
     /**
-     * The same, after decorations.
+     * Renders the manifests, and applies decorations to them.
      *
      * @param decorations usually {@code definition::decorations}
-     * @throws InvalidClusterException if the description or what the decorations made breaks a rule, with all problems
+     * @throws InvalidClusterException if the description or the decorated objects are invalid; the exception lists all
+     *     problems
      */
     public static SortedMap<String, String> manifests(
             KafkaCluster cluster, Function<KafkaCluster, Decorations> decorations) {
@@ -45,10 +46,11 @@ public final class Generator {
     }
 
     /**
-     * The same, with a table of what differs between environments in README.md.
+     * Renders the decorated manifests, and adds a table of the differences between environments to README.md.
      *
-     * @param environments the descriptions of this cluster, by environment; no table for fewer than two
-     * @throws InvalidClusterException if the description or what the decorations made breaks a rule, with all problems
+     * @param environments the descriptions of this cluster, by environment; the table needs at least two
+     * @throws InvalidClusterException if the description or the decorated objects are invalid; the exception lists all
+     *     problems
      */
     public static SortedMap<String, String> manifests(
             KafkaCluster cluster,
@@ -62,22 +64,25 @@ public final class Generator {
     }
 
     /**
-     * The same for a cluster that may run already. It keeps what no update of this library should change: the versions of Kafka and
-     * ZooKeeper that the description does not name, and the labels and annotations of claim templates, which Kubernetes does not update.
+     * Renders the manifests for a cluster that may already be running. The cluster keeps its Kafka and ZooKeeper
+     * versions, unless the description sets them. Claim templates keep their labels and annotations, because Kubernetes
+     * cannot update them.
      *
-     * @param running the manifests that these replace, from {@link io.github.kafkak8s.output.OutputFolder#committed}; empty for a new
-     *     cluster
-     * @throws InvalidClusterException if the description breaks a rule, with all problems
+     * @param running the current manifests, from {@link io.github.kafkak8s.output.OutputFolder#committed}; empty for a
+     *     new cluster
+     * @throws InvalidClusterException if the description is invalid; the exception lists all problems
      */
     public static SortedMap<String, String> manifests(KafkaCluster cluster, Map<String, String> running) {
         return manifests(cluster, running, same -> Decorations.none());
     }
 
     /**
-     * The same, after decorations.
+     * Renders the manifests for a cluster that may already be running, like {@link #manifests(KafkaCluster, Map)}, and
+     * applies decorations to them.
      *
      * @param decorations usually {@code definition::decorations}
-     * @throws InvalidClusterException if the description or what the decorations made breaks a rule, with all problems
+     * @throws InvalidClusterException if the description or the decorated objects are invalid; the exception lists all
+     *     problems
      */
     public static SortedMap<String, String> manifests(
             KafkaCluster cluster, Map<String, String> running, Function<KafkaCluster, Decorations> decorations) {
@@ -86,20 +91,23 @@ public final class Generator {
     }
 
     /**
-     * Renders a Helm chart whose defaults give the objects of the manifests: text by path within the chart's folder, with
-     * {@code /}. Equal descriptions give equal bytes, whatever the machine, locale or time zone.
+     * Renders a Helm chart whose default values produce the same objects as the manifests. Returns the content of each
+     * file by its path in the chart's folder, with {@code /} as the separator. The same description always produces the
+     * same bytes, regardless of machine, locale or time zone.
      *
-     * @throws InvalidClusterException if the description breaks a rule, with all problems
+     * @throws InvalidClusterException if the description is invalid; the exception lists all problems
      */
     public static SortedMap<String, String> chart(KafkaCluster cluster, ChartInfo info) {
         return chart(cluster, info, same -> Decorations.none());
     }
 
     /**
-     * The same, after decorations.
+     * Renders the Helm chart, and applies decorations to its objects.
      *
-     * @param decorations usually {@code definition::decorations}; called for some hundred variants of the description
-     * @throws InvalidClusterException if the description or what the decorations made breaks a rule, with all problems
+     * @param decorations usually {@code definition::decorations}; called for several hundred variants of the
+     *     description
+     * @throws InvalidClusterException if the description or the decorated objects are invalid; the exception lists all
+     *     problems
      */
     public static SortedMap<String, String> chart(
             KafkaCluster cluster, ChartInfo info, Function<KafkaCluster, Decorations> decorations) {
@@ -121,26 +129,32 @@ public final class Generator {
             throw new InvalidClusterException(
                     cluster,
                     e.problems().stream()
-                            .map(place -> new Problem(
-                                    "decorations",
-                                    "no template of the chart can say this: " + place
-                                            + ". What a value of the chart sets, set in the description."))
+                            .map(
+                                    place -> new Problem(
+                                            "decorations",
+                                            "the chart cannot express this decoration: " + place
+                                                    + ". If a chart value controls this field, set the field in the description instead."))
                             .toList());
         }
     }
 
-    /** Every problem of a description and, if there is none, of its decorations; always in the same order. */
+    /**
+     * Returns all problems of a description, in a stable order. If the description is valid, returns the problems of
+     * its decorations.
+     */
     public static List<Problem> problems(KafkaCluster cluster, Function<KafkaCluster, Decorations> decorations) {
         List<Problem> problems = Check.problems(cluster);
         return problems.isEmpty() ? new DecoratedResources(decorations).problems(cluster) : problems;
     }
 
-    /** What can be rendered, and is probably not what somebody wants; always in the same order. */
+    /** Returns warnings about choices that are valid but probably unintended, in a stable order. */
     public static List<Problem> advice(KafkaCluster cluster) {
         return Check.advice(cluster);
     }
 
-    /** What is easy to decide before a cluster has records, and probably not decided yet; only for new clusters. */
+    /**
+     * Returns advice for new clusters only, about decisions that are easiest to make before the cluster stores records.
+     */
     public static List<Problem> adviceForNew(KafkaCluster cluster) {
         return Check.adviceForNew(cluster);
     }

@@ -1,4 +1,4 @@
 package io.github.kafkak8s.model;
 
-/** More brokers of the same cluster, in their own StatefulSet, with other disks, nodes, resources or zones. */
+/** A group of additional brokers in a separate StatefulSet, with its own disks, nodes, resources or zones. */
 public record BrokerPool(String name, Brokers brokers) {}

@@ -15,21 +15,23 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /**
- * The brokers, in one StatefulSet. The id of a broker is the ordinal of its pod plus {@link #firstNodeId}. A pod is ready
- * as soon as its broker has been in sync with all its partitions since the start, so rolling updates and node drains wait
- * for replicas.
+ * The brokers run in one StatefulSet. A broker's id is its pod's ordinal plus {@link #firstNodeId}. After a start, a
+ * pod becomes ready once its broker has caught up on all its partitions. Rolling updates and node drains therefore wait
+ * for the replicas.
  *
- * @param count number of brokers
- * @param firstNodeId {@code node.id} or {@code broker.id} of the broker with ordinal 0
- * @param nodeIds ids of all brokers, if they are not consecutive
- * @param leaving number of brokers, counted from the last one, that lose their replicas
- * @param mountPath where the volume is mounted
- * @param logFolder folder of the volume that holds the logs
- * @param storage holds the records
- * @param metadataStorage volume of KRaft's metadata log; absent if the log is next to the records
+ * <p>For CPU, memory, storage and other options of the pods, see {@link PodGroup}.
+ *
+ * @param count the number of brokers
+ * @param firstNodeId the {@code node.id} or {@code broker.id} of the broker with ordinal 0
+ * @param nodeIds the ids of all brokers, if they are not consecutive
+ * @param leaving the number of brokers to empty, counted from the last one
+ * @param mountPath the path at which the volume is mounted
+ * @param logFolder the folder on the volume that contains the logs
+ * @param storage the storage for the records
+ * @param metadataStorage the volume for KRaft's metadata log; empty if the log is next to the records
  * @param config additional broker settings
- * @param rack where the brokers are
- * @param pods settings shared by all groups
+ * @param rack the rack of the brokers
+ * @param pods the options that brokers have in common with controllers and ZooKeeper servers
  */
 public record Brokers(
         int count,
@@ -49,11 +51,11 @@ public record Brokers(
     }
 
     /**
-     * {@code count} brokers with 1 core, 2 GiB of memory and a claim of 10 GiB each.
+     * Creates {@code count} brokers. Each gets 1 core, 2 GiB of memory and a PersistentVolumeClaim of 10 GiB.
      *
-     * <p>Caution: Kafka does not move partitions when you add or remove brokers.
-     * {@link io.github.kafkak8s.model.provisioning.Provisioning#rebalancing} does, and {@link #leaving} empties brokers
-     * before you remove them.
+     * <p>Caution: Kafka does not move partitions when you add or remove brokers. To move them, use
+     * {@link io.github.kafkak8s.model.provisioning.Provisioning#rebalancing}. To empty brokers before you remove them,
+     * use {@link #leaving}.
      */
     public static Brokers of(int count) {
         return new Brokers(
@@ -72,57 +74,61 @@ public record Brokers(
     }
 
     /**
-     * Changes the number of brokers.
+     * Changes the number of brokers. With {@link KRaft#combined()}, this is also the size of the controller quorum.
      *
-     * <p>Caution: from three brokers on, the default of {@code min.insync.replicas} is 2. Existing topics keep their replication
-     * factor. With a factor of 2, they refuse {@code acks=all} while a broker restarts, so raise the factor first. With
-     * {@link KRaft#combined()}, the number of brokers is also the size of the quorum.
+     * <p>Caution: with three or more brokers, {@code min.insync.replicas} defaults to 2, but existing topics keep their
+     * replication factor. Topics with a factor of 2 then reject writes with {@code acks=all} while a broker restarts.
+     * Raise their replication factor before you add brokers.
      */
     public Brokers count(int count) {
         return Copy.with(this, Brokers::count, count);
     }
 
     /**
-     * The id of the broker with ordinal 0, default 0. The other brokers have the next ids. Pools and controllers need
-     * other ranges. Writes {@code node.id}, or with ZooKeeper {@code broker.id}, which is at most
-     * {@code reserved.broker.max.id}, 1000.
+     * Sets the id of the broker with ordinal 0. The other brokers get the following ids. Writes {@code node.id}, or
+     * {@code broker.id} with ZooKeeper. Default: 0.
      *
-     * <p>Caution: never change it for running brokers. A broker that finds the data of another id does not start.
+     * <p>The ids must not overlap with those of pools or controllers. With ZooKeeper, no id may exceed
+     * {@code reserved.broker.max.id}, which is 1000 by default.
+     *
+     * <p>Caution: never change the ids of running brokers. A broker does not start if its data belongs to a different
+     * id.
      */
     public Brokers firstNodeId(int firstNodeId) {
         return Copy.with(this, Brokers::firstNodeId, firstNodeId);
     }
 
     /**
-     * The id of each broker, in the order of the pods, for brokers of another installation whose ids are not consecutive. For each new broker,
-     * add an id. This restarts the other brokers once.
+     * Lists the id of each broker, in pod order. Use this option to take over brokers whose ids are not consecutive.
+     * When you add a broker, add its id to the list, which restarts the other brokers once.
      *
-     * <p>Caution: {@code meta.properties} on the volume of each broker contains its id. A broker that finds the data of another id does not
-     * start.
+     * <p>Caution: each id must match the file {@code meta.properties} on that broker's volume. Otherwise, the broker
+     * does not start.
      */
     public Brokers nodeIds(Integer... nodeIds) {
         return Copy.with(this, Brokers::nodeIds, Arrays.asList(nodeIds));
     }
 
     /**
-     * The path at which the volume is mounted, default {@code /var/lib/kafka/data}. The logs are in its folder
-     * {@link #logFolder}.
+     * Sets the path at which the data volume is mounted. The logs are in the subfolder {@link #logFolder}. Default:
+     * {@code /var/lib/kafka/data}.
      *
-     * <p>Caution: if the image declares a volume below this path, the claim would stay empty. A rule refuses such a
-     * path.
+     * <p>Caution: {@code generate} refuses the path if the image declares a volume below it, because the claim would
+     * stay empty.
      */
     public Brokers mountPath(String mountPath) {
         return Copy.with(this, Brokers::mountPath, mountPath);
     }
 
     /**
-     * The folder of each volume that contains the logs, default {@code logs}. Writes {@code log.dirs}. Set it to take over the volumes of
-     * another installation.
+     * Sets the folder on each volume that contains the logs. Use this option to take over the volumes of another
+     * installation. Writes {@code log.dirs}. Default: {@code logs}.
      *
-     * <p>Caution: the logs of a running cluster do not move to a new folder. A broker that finds partitions in another folder of its
-     * volume does not start, and logs the reason.
+     * <p>Caution: changing the folder does not move the logs of a running cluster. If a broker finds partitions in a
+     * different folder on its volume, it logs an error and does not start.
      *
-     * @param logFolder e.g. {@code data}; empty for the root of the volume, which Kafka refuses on file systems with a {@code lost+found}
+     * @param logFolder a name such as {@code data}, or an empty string for the root of the volume. Kafka rejects the
+     *     root if it contains {@code lost+found}
      */
     public Brokers logFolder(String logFolder) {
         return Copy.with(this, Brokers::logFolder, logFolder);
@@ -134,28 +140,29 @@ public record Brokers(
     }
 
     /**
-     * Stores KRaft's metadata log on its own volume, {@code metadata}, so that a disk full of records cannot stop it.
-     * Writes {@code metadata.log.dir}, a folder of {@code /var/lib/kafka/metadata}. Not with ZooKeeper.
+     * Stores KRaft's metadata log on a separate volume named {@code metadata}, so that records cannot fill up the log's
+     * disk. Sets {@code metadata.log.dir} to a folder in {@code /var/lib/kafka/metadata}. Not available with ZooKeeper.
      *
-     * <p>Caution: never add it to running brokers. Kafka would find the old log next to the records, and not start. Never
-     * remove it from brokers that are also controllers, because they would forget their votes.
+     * <p>Caution: never add this volume to running brokers. Kafka would find the old log next to the records and fail
+     * to start. In combined mode, never remove the volume, because the controllers would lose the record of their
+     * votes.
      */
     public Brokers metadataStorage(Volume metadataStorage) {
         return Copy.withPresent(this, Brokers::metadataStorage, metadataStorage);
     }
 
     /**
-     * The rack of the brokers, with which Kafka keeps the replicas of a partition apart. Writes {@code broker.rack}.
-     * Default: none.
+     * Sets the rack of the brokers. Kafka places the replicas of a partition in different racks. Existing partitions do
+     * not move. Writes {@code broker.rack}. Default: no rack.
      *
-     * <p>Caution: give a rack to all brokers of a cluster, or to none. Otherwise Kafka's tools, and with ZooKeeper Kafka
-     * itself, assign no replicas. Existing partitions stay where they are.
+     * <p>Caution: set a rack either for all brokers of a cluster or for none. Otherwise, Kafka's tools cannot assign
+     * replicas. With ZooKeeper, Kafka itself cannot assign them either.
      */
     public Brokers rack(Rack rack) {
         return Copy.withPresent(this, Brokers::rack, rack);
     }
 
-    /** Adds broker settings: {@code config(c -> c.logRetention(Duration.ofHours(72)))}. */
+    /** Adds broker settings, for example {@code config(c -> c.logRetention(Duration.ofHours(72)))}. */
     public Brokers config(UnaryOperator<BrokerConfig> change) {
         return Copy.with(this, Brokers::config, change.apply(config));
     }
@@ -166,12 +173,14 @@ public record Brokers(
     }
 
     /**
-     * Empties the last brokers: a Job moves their replicas to the other brokers. When the Job is complete, describe fewer brokers, without
-     * {@code leaving}. This needs {@code provisioning(p -> p.rebalancing(…))}. To remove a pool, give the number of its brokers.
+     * Prepares a scale-down: a Job moves all replicas from the last brokers to the remaining brokers. When the Job is
+     * complete, lower the number of brokers and remove {@code leaving}. Requires
+     * {@code provisioning(p -> p.rebalancing(…))}.
      *
-     * <p>Before Kafka 4.3, topics that are created after the Job may still get replicas on these brokers.
+     * <p>Before Kafka 4.3, topics that you create after the Job has run may still get replicas on the emptied brokers.
      *
-     * @param leaving how many of {@link #count()}
+     * @param leaving the number of brokers to empty, counted from the last one. To remove a whole pool, pass the pool's
+     *     size
      */
     public Brokers leaving(int leaving) {
         return Copy.with(this, Brokers::leaving, leaving);

@@ -5,8 +5,8 @@ import java.lang.annotation.ElementType;
 import java.lang.annotation.Target;
 
 /**
- * Marks packages whose methods return a changed copy, so that a statement without the result has no effect. Error Prone
- * recognizes an annotation of this name in any package, and the plugin refuses such statements.
+ * Marks packages whose methods return a modified copy, so a call has no effect unless you use its result. The Maven
+ * plugin refuses such calls. Error Prone also reports them, because it recognizes any annotation with this name.
  */
 @Documented
 @Target(ElementType.PACKAGE)

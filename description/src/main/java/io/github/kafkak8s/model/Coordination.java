@@ -1,10 +1,10 @@
 package io.github.kafkak8s.model;
 
 /**
- * Where the cluster stores its metadata: {@link ZooKeeper#ensemble}, {@link ZooKeeper#external},
+ * The place where the cluster stores its metadata: {@link ZooKeeper#ensemble}, {@link ZooKeeper#external},
  * {@link KRaft#dedicated} or {@link KRaft#combined}.
  *
- * <p>Caution: if you describe another kind, the metadata of a running cluster does not move. {@link KRaft#migration}
- * moves it from ZooKeeper to KRaft.
+ * <p>Caution: switching between these does not move the metadata of a running cluster. To move it from ZooKeeper to
+ * KRaft, use {@link KRaft#migration}.
  */
 public sealed interface Coordination permits ZooKeeper, KRaft {}

@@ -8,20 +8,22 @@ import io.github.kafkak8s.records.Copy;
 import java.time.Duration;
 
 /**
- * Kafka's own controllers store the metadata. The quorum is static: {@code controller.quorum.voters} lists every controller, so
- * its size is part of the description.
+ * With KRaft, Kafka's own controllers store the cluster's metadata. Pass the result of {@code KRaft.dedicated} or
+ * {@code KRaft.combined} to {@link KafkaCluster#coordination}. By default, the quorum is static, which means that
+ * {@code controller.quorum.voters} lists every controller.
  *
- * <p>Caution: never change the size of the static quorum of a running cluster. New controllers with empty logs could be a
- * majority, and elect their own leader. {@link Dedicated#dynamicQuorum} makes such a change safe.
+ * <p>Caution: never change the size of a static quorum in a running cluster. New controllers with empty logs could form
+ * a majority and elect their own leader. To change the size safely, use {@link Dedicated#dynamicQuorum}.
  *
  * @see <a href="https://kafka.apache.org/documentation/#kraft">Kafka: KRaft</a>
  */
 public sealed interface KRaft extends Coordination {
 
     /**
-     * Controllers in pods of their own, for production: 3 controllers survive one failure, 5 survive two.
+     * Runs dedicated controllers in their own pods. Use this mode in production. Three controllers survive one failure,
+     * and five survive two.
      *
-     * @param size an odd number of controllers
+     * @param size the number of controllers, which must be odd
      */
     static Dedicated dedicated(int size) {
         return new Dedicated(
@@ -36,46 +38,50 @@ public sealed interface KRaft extends Coordination {
     }
 
     /**
-     * Every broker is also a controller, for development and small clusters. Each restart stops both, and the number of
-     * brokers is the number of voters.
+     * Selects combined mode, in which every broker is also a controller. Use this mode for development and small
+     * clusters. Each restart of a pod stops both a broker and a controller, and the number of brokers is the size of
+     * the quorum.
      */
     static Combined combined() {
         return new Combined();
     }
 
     /**
-     * Moves the metadata of a running cluster from ZooKeeper to new controllers, while clients continue to work. Describe one phase after another.
-     * {@code generate} prints the checks that must succeed before the next phase. At the end, describe {@code coordination(to)}.
+     * Moves the metadata of a running cluster from ZooKeeper to new controllers, while clients continue to work. Apply
+     * one phase at a time. {@code generate} prints the checks that must succeed before the next phase. After the last
+     * phase, replace the migration with {@code coordination(to)}.
      *
-     * <p>Needs Kafka 3.9, and {@link KafkaCluster#clusterId} with the id of the running cluster: {@code kafka-cluster.sh cluster-id} prints it.
+     * <p>Requires Kafka 3.9. Set {@link KafkaCluster#clusterId} to the id of the running cluster, which
+     * {@code kafka-cluster.sh cluster-id} prints.
      *
-     * @param from the ZooKeeper of the running cluster
+     * @param from the ZooKeeper ensemble that the cluster uses now
      * @param to the new controllers
      * @param phase the current phase
-     * @see <a href="https://cwiki.apache.org/confluence/display/KAFKA/KIP-866+ZooKeeper+to+KRaft+Migration">KIP-866: Migration</a>
+     * @see <a href="https://cwiki.apache.org/confluence/display/KAFKA/KIP-866+ZooKeeper+to+KRaft+Migration">KIP-866:
+     *     Migration</a>
      */
     static Migration migration(ZooKeeper from, Dedicated to, Phase phase) {
         return new Migration(from, to, phase);
     }
 
-    /** How far a {@linkplain #migration migration} is. */
+    /** The phases of a {@linkplain #migration migration}, in order. */
     enum Phase {
-        /** Controllers start, and wait for the brokers, which do not restart. */
+        /** The controllers start and wait for the brokers. The brokers do not restart yet. */
         CONTROLLERS,
         /**
-         * Brokers restart, and connect to ZooKeeper and the controllers. The controllers copy the metadata, and write
-         * all changes to ZooKeeper, too.
+         * The brokers restart and connect to both ZooKeeper and the controllers. The controllers copy the metadata, and
+         * from then on also write every change to ZooKeeper.
          */
         DUAL_WRITE,
-        /** Brokers restart without ZooKeeper. The controllers still write to it. */
+        /** The brokers restart without ZooKeeper. The controllers still write to ZooKeeper. */
         KRAFT_BROKERS,
-        /** Controllers restart without ZooKeeper. After this, you cannot go back. */
+        /** The controllers restart without ZooKeeper. You cannot roll back after this phase. */
         KRAFT
     }
 
-    /** From ZooKeeper to KRaft. */
+    /** A migration from ZooKeeper to KRaft. */
     record Migration(ZooKeeper from, Dedicated to, Phase phase) implements KRaft {
-        /** Replaces the ensemble or the controllers. */
+        /** Replaces the migration's ZooKeeper ensemble or its controllers, depending on the type of the argument. */
         public Migration with(PodGroup<?> changed) {
             return changed instanceof Dedicated controllers
                     ? new Migration(from, controllers, phase)
@@ -84,15 +90,15 @@ public sealed interface KRaft extends Coordination {
     }
 
     /**
-     * Controllers in pods of their own, one StatefulSet.
+     * Dedicated controllers, which run in their own StatefulSet.
      *
-     * @param size number of controllers
-     * @param firstNodeId {@code node.id} of the first controller; it shares no id with a broker
-     * @param mountPath where the volume is mounted
-     * @param logFolder folder of the volume that holds the metadata log
-     * @param storage holds the metadata log
-     * @param pods settings shared by all groups
-     * @param dynamic whether they decide who votes, see {@link #dynamicQuorum}
+     * @param size the number of controllers
+     * @param firstNodeId the {@code node.id} of the first controller; controllers and brokers must not share an id
+     * @param mountPath the path at which the volume is mounted
+     * @param logFolder the folder on the volume that contains the metadata log
+     * @param storage the storage for the metadata log
+     * @param pods the options that controllers have in common with brokers and ZooKeeper servers
+     * @param dynamic whether the quorum is {@linkplain #dynamicQuorum dynamic}
      */
     record Dedicated(
             int size,
@@ -110,35 +116,40 @@ public sealed interface KRaft extends Coordination {
         }
 
         /**
-         * The {@code node.id} of the controller with ordinal 0, default 1000. No broker may have the id of a
-         * controller.
+         * Sets the {@code node.id} of the controller with ordinal 0. Controllers and brokers must not share an id.
+         * Default: 1000.
          *
-         * <p>Caution: never change it for running controllers. A controller that finds the data of another id does not
-         * start.
+         * <p>Caution: never change the ids of running controllers. A controller does not start if its data belongs to a
+         * different id.
          */
         public Dedicated firstNodeId(int firstNodeId) {
             return Copy.with(this, Dedicated::firstNodeId, firstNodeId);
         }
 
-        /** Where the volume is mounted, see {@link Brokers#mountPath}. */
+        /** Sets the path at which each controller's volume is mounted. Works like {@link Brokers#mountPath}. */
         public Dedicated mountPath(String mountPath) {
             return Copy.with(this, Dedicated::mountPath, mountPath);
         }
 
-        /** The folder of the volume that holds the metadata log, see {@link Brokers#logFolder}. */
+        /**
+         * Sets the folder on each controller's volume that contains the metadata log. Works like
+         * {@link Brokers#logFolder}.
+         */
         public Dedicated logFolder(String logFolder) {
             return Copy.with(this, Dedicated::logFolder, logFolder);
         }
 
         /**
-         * Lets you change the number of controllers, for example from 3 to 5 and back. A new controller joins the quorum by itself, and so does a
-         * controller with a new disk. Writes {@code controller.quorum.auto.join.enable}.
+         * Lets you change the number of controllers, for example from 3 to 5 and back. A new controller joins the
+         * quorum automatically, and so does a controller with a new disk. Writes
+         * {@code controller.quorum.auto.join.enable}. Requires Kafka 4.2 or newer.
          *
-         * <p>Needs Kafka 4.2. It takes effect when you have run {@code kafka-features.sh upgrade --feature kraft.version=1} once:
-         * {@code OPERATIONS.md} has the whole command. You cannot go back to a static quorum.
+         * <p>The option takes effect after you run {@code kafka-features.sh upgrade --feature kraft.version=1} once.
+         * The generated {@code OPERATIONS.md} shows the full command. You cannot go back to a static quorum.
          *
-         * @see <a href="https://cwiki.apache.org/confluence/display/KAFKA/KIP-853%3A+KRaft+Controller+Membership+Changes">KIP-853: KRaft controller
-         *     membership changes</a>
+         * @see
+         *     <a href="https://cwiki.apache.org/confluence/display/KAFKA/KIP-853%3A+KRaft+Controller+Membership+Changes">KIP-853:
+         *     KRaft controller membership changes</a>
          */
         public Dedicated dynamicQuorum() {
             return Copy.with(this, Dedicated::dynamic, true);
@@ -155,6 +166,6 @@ public sealed interface KRaft extends Coordination {
         }
     }
 
-    /** Every broker is a controller too. */
+    /** Combined mode, in which every broker is also a controller. */
     record Combined() implements KRaft {}
 }

@@ -16,27 +16,27 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /**
- * A Kafka cluster on Kubernetes. A description is immutable: each method returns a changed copy, so chain the calls, or assign the
- * result.
+ * A {@code KafkaCluster} describes a Kafka cluster on Kubernetes. Start with {@link #named}. The description is immutable. Each method returns a
+ * modified copy, so chain the calls or assign the result.
  *
  * @param name the cluster's name
- * @param namespace where its objects live
- * @param namedVersion version of Kafka; empty for the one that runs, and for new clusters the newest
- * @param kubernetes oldest Kubernetes version it must run on
- * @param coordination what keeps its metadata
- * @param brokers its brokers
- * @param brokerPools further brokers, in StatefulSets of their own
- * @param metrics how it answers Prometheus
- * @param monitoring what Prometheus and Grafana know of it
- * @param companions programs that run with it
- * @param networking how its pods are reached
- * @param listeners where clients connect; empty for the one that {@link #listeners(Listener...)} names
- * @param security what protects its connections
- * @param provisioning its topics, and the applications that use them
- * @param pods what holds for the pods of all roles
- * @param storageClasses StorageClasses that are generated with it
+ * @param namespace the namespace of the generated objects
+ * @param namedVersion the Kafka version; if empty, a running cluster keeps its version, and a new cluster gets the newest
+ * @param kubernetes the oldest Kubernetes version to support
+ * @param coordination where the metadata is stored
+ * @param brokers the brokers
+ * @param brokerPools additional brokers in separate StatefulSets
+ * @param metrics how metrics are exported for Prometheus
+ * @param monitoring the objects for Prometheus and Grafana
+ * @param companions the programs that run with the cluster
+ * @param networking how the pods are reached
+ * @param listeners the listeners for clients; if empty, the default of {@link #listeners(Listener...)} applies
+ * @param security how connections are protected
+ * @param provisioning the topics, and the applications that use them
+ * @param pods the options that apply to all pods
+ * @param storageClasses the StorageClasses to generate
  * @param clusterId Kafka's cluster id
- * @param metadata further labels and annotations of all objects
+ * @param metadata additional labels and annotations for all objects
  */
 public record KafkaCluster(
         String name,
@@ -67,11 +67,12 @@ public record KafkaCluster(
     }
 
     /**
-     * A cluster of three brokers that are also KRaft controllers, in the existing namespace {@code kafka}, without
-     * metrics. A new cluster gets the newest Kafka that this library knows. A running cluster keeps its
+     * Creates a description with the defaults: three brokers that are also KRaft controllers, in the existing namespace {@code kafka}, without
+     * metrics. A new cluster gets the newest Kafka version that kafka-k8s supports. A running cluster keeps its
      * {@linkplain #version(KafkaVersion) version}.
      *
-     * @param name prefix of every object's name, RFC 1035: lower-case letters, digits and {@code -}, first a letter
+     * @param name the prefix of every object's name. Must start with a letter, and contain only lower-case letters, digits and {@code -} (RFC
+     *     1035)
      */
     public static KafkaCluster named(String name) {
         return new KafkaCluster(
@@ -96,97 +97,99 @@ public record KafkaCluster(
     }
 
     /**
-     * Replaces the name of the cluster, with which the name of every object begins.
+     * Changes the cluster's name, which is the prefix of every object's name.
      *
-     * <p>Caution: a new name creates a new cluster, with its own pods, claims and cluster id. The old cluster and its
-     * records stay as they are.
+     * <p>Caution: a new name creates a new cluster, with its own pods, PersistentVolumeClaims and cluster id. The old cluster and its records
+     * stay as they are.
      */
     public KafkaCluster name(String name) {
         return Copy.with(this, KafkaCluster::name, name);
     }
 
-    /** The existing namespace of every object, default {@code kafka}. */
+    /** Puts all objects into an existing namespace. Default: {@code kafka}. */
     public KafkaCluster namespace(String namespace) {
         return namespace(Namespace.existing(namespace));
     }
 
-    /** The namespace of every object, {@linkplain Namespace#created generated} or not. */
+    /** Puts all objects into a namespace that either exists or is {@linkplain Namespace#created generated} with the manifests. */
     public KafkaCluster namespace(Namespace namespace) {
         return Copy.with(this, KafkaCluster::namespace, namespace);
     }
 
     /**
-     * The version of Kafka. Default: the newest version for a new cluster. A running cluster keeps the version of its rendered manifests,
-     * also after an update of this library, until you name another version here.
+     * Sets the Kafka version. Without this option, a new cluster gets the newest version. A running cluster keeps the version in its generated
+     * manifests, even after you update kafka-k8s.
      *
-     * <p>Caution: after an upgrade of a KRaft cluster, its features stay as they were until you run {@code kafka-features.sh upgrade},
-     * with the options that {@code generate} prints. After this command, you cannot go back.
+     * <p>Caution: after you upgrade a KRaft cluster, it keeps its old feature levels. To raise them, run the {@code kafka-features.sh upgrade}
+     * command that {@code generate} prints. After that command, you cannot downgrade.
      */
     public KafkaCluster version(KafkaVersion version) {
         return Copy.withPresent(this, KafkaCluster::namedVersion, version);
     }
 
-    /** Kafka's version: the newest one if the description names none. */
+    /** Returns the Kafka version, or the newest version if the description sets none. */
     public KafkaVersion version() {
         return namedVersion.orElse(KafkaVersion.OF_NEW_CLUSTERS);
     }
 
-    /** The oldest Kubernetes version the output must run on, default 1.34. */
+    /** Sets the oldest Kubernetes version that the manifests and the chart must support. Default: 1.34. */
     public KafkaCluster kubernetes(KubernetesVersion kubernetes) {
         return Copy.with(this, KafkaCluster::kubernetes, kubernetes);
     }
 
     /**
-     * Where the metadata is: in a ZooKeeper ensemble, in an external one, in KRaft controllers, or by default in the brokers
-     * themselves.
+     * Sets where the cluster stores its metadata: in {@link KRaft} controllers or in {@link ZooKeeper}. Default: {@link KRaft#combined()}, in
+     * which the brokers are also the controllers.
      */
     public KafkaCluster coordination(Coordination coordination) {
         return Copy.with(this, KafkaCluster::coordination, coordination);
     }
 
-    /** Replaces the brokers, default {@code Brokers.of(3)}. */
+    /** Sets the brokers. Default: {@code Brokers.of(3)}. */
     public KafkaCluster brokers(Brokers brokers) {
         return Copy.with(this, KafkaCluster::brokers, brokers);
     }
 
     /**
-     * Adds brokers with other disks, nodes, resources or zones, in their own StatefulSet:
-     * {@code brokerPool("bulk", Brokers.of(3).firstNodeId(100))}. Clients reach all brokers through the same bootstrap
-     * service. The pool inherits the {@linkplain Brokers#config settings} of {@link #brokers}, except for {@code log.dirs}
-     * and for keys that the pool sets itself.
+     * Adds a pool of brokers in a separate StatefulSet, with its own disks, nodes, resources or zones. Example:
+     * {@code brokerPool("bulk", Brokers.of(3).firstNodeId(100))}. Clients reach all brokers through the same bootstrap Service. The pool
+     * inherits the {@linkplain Brokers#config settings} of {@link #brokers}, except for {@code log.dirs} and the settings that the pool
+     * overrides.
      *
-     * <p>Caution: Kafka spreads new partitions over all brokers, whatever their size. A change of all brokers restarts one
-     * pod of each StatefulSet at the same time, so apply the StatefulSets one after another.
+     * <p>Caution: Kafka spreads new partitions over all brokers, regardless of their size. When a change affects all pools, they take turns
+     * restarting brokers. Each broker waits up to three minutes per pool for other replicas to catch up. If your replicas need longer, apply the
+     * StatefulSets one at a time.
      *
-     * @param name part of the names of the pool's objects: lower-case letters, digits and {@code -}
-     * @param brokers with {@linkplain Brokers#firstNodeId ids} that no other broker has
+     * @param name becomes part of the names of the pool's objects. Use lower-case letters, digits and {@code -}
+     * @param brokers the pool's brokers. Their {@linkplain Brokers#firstNodeId ids} must be unique in the cluster
      */
     public KafkaCluster brokerPool(String name, Brokers brokers) {
         return brokerPools(Copy.plus(brokerPools, new BrokerPool(name, brokers)));
     }
 
-    /** Replaces the pools of further brokers. */
+    /** Replaces all broker pools. To add a single pool, use {@link #brokerPool}. */
     public KafkaCluster brokerPools(List<BrokerPool> pools) {
         return Copy.with(this, KafkaCluster::brokerPools, pools);
     }
 
     /**
-     * Adds a StorageClass to the output, for claims that refer to it by name.
+     * Generates a StorageClass, which claims can refer to by name.
      *
-     * <p>Caution: a StorageClass belongs to the whole Kubernetes cluster, and almost all of it is immutable. For a second
-     * release of the chart, set {@code storageClass.create=false}.
+     * <p>Caution: a StorageClass is shared by the whole Kubernetes cluster, and almost all of its fields are immutable. If you install the chart
+     * a second time, set {@code storageClass.create=false} for that release.
      */
     public KafkaCluster storageClass(StorageClass storageClass) {
         return storageClasses(Copy.plus(storageClasses, storageClass));
     }
 
-    /** Replaces the StorageClasses of the output. */
+    /** Replaces all generated StorageClasses. To add a single one, use {@link #storageClass}. */
     public KafkaCluster storageClasses(List<StorageClass> classes) {
         return Copy.with(this, KafkaCluster::storageClasses, classes);
     }
 
     /**
-     * Adds a label to all objects but claims, and to all pods, e.g. the team that pays for them. Never part of a selector.
+     * Adds a label to all pods and to all generated objects except claims, for example to name the owning team. The label is never used in a
+     * selector.
      *
      * <p>Caution: a change restarts all pods, one after another.
      */
@@ -194,22 +197,22 @@ public record KafkaCluster(
         return metadata(metadata.label(key, value));
     }
 
-    /** Adds an annotation to all objects; for pods see {@link PodGroup#annotation}. */
+    /** Adds an annotation to all generated objects. To annotate pods, use {@link PodGroup#annotation}. */
     public KafkaCluster annotation(String key, String value) {
         return metadata(metadata.annotation(key, value));
     }
 
-    /** Replaces the further labels and annotations of all objects. */
+    /** Replaces all labels and annotations that you added with {@link #label} and {@link #annotation}. */
     public KafkaCluster metadata(PodSettings.Metadata metadata) {
         return Copy.with(this, KafkaCluster::metadata, metadata);
     }
 
-    /** How brokers and controllers export metrics for Prometheus. Default: no metrics. */
+    /** Sets how brokers and controllers export metrics for Prometheus. Default: no metrics. */
     public KafkaCluster metrics(Metrics metrics) {
         return Copy.with(this, KafkaCluster::metrics, metrics);
     }
 
-    /** Changes how pods are reached: {@code networking(n -> n.networkPolicies(false))}. */
+    /** Changes the networking options, for example {@code networking(n -> n.networkPolicies(false))}. */
     public KafkaCluster networking(UnaryOperator<Networking> change) {
         return Copy.with(this, KafkaCluster::networking, change.apply(networking));
     }
@@ -220,9 +223,9 @@ public record KafkaCluster(
     }
 
     /**
-     * Replaces the listeners that clients connect to. Default: one listener for pods of the cluster's own namespace, named
-     * {@code client}, port 9092: {@link Listener#scram} if there are {@linkplain Security#certificates certificates}, else
-     * {@link Listener#plaintext}.
+     * Replaces the listeners that clients connect to. By default, there is one listener, {@code client}, on port 9092, for pods in the cluster's
+     * own namespace. That listener uses {@link Listener#scram} if the cluster has {@linkplain Security#certificates certificates}, and
+     * {@link Listener#plaintext} otherwise.
      *
      * <p>Caution: if you remove a listener, its clients lose their connection.
      */
@@ -230,7 +233,7 @@ public record KafkaCluster(
         return Copy.with(this, KafkaCluster::listeners, Arrays.asList(listeners));
     }
 
-    /** Changes what protects connections: {@code security(s -> s.certificates(Certificates.issuedBy("kafka-ca")))}. */
+    /** Changes the security options, for example {@code security(s -> s.certificates(Certificates.issuedBy("kafka-ca")))}. */
     public KafkaCluster security(UnaryOperator<Security> change) {
         return Copy.with(this, KafkaCluster::security, change.apply(security));
     }
@@ -251,32 +254,36 @@ public record KafkaCluster(
     }
 
     /**
-     * Kafka's cluster id in KRaft mode, as {@code kafka-storage.sh random-uuid} prints one: at most 64 letters, digits, {@code -} and
-     * {@code _}. Default: derived from namespace and name, so that each rendering has the same id. For existing data, copy the id from
-     * {@code meta.properties}, because Kafka does not start with another id.
+     * Sets Kafka's cluster id in KRaft mode. The default is derived from the namespace and the name, so it is the same each time you run
+     * {@code generate}. To use existing data, copy the id from {@code meta.properties}, because Kafka does not start with a different id.
+     *
+     * @param clusterId at most 64 letters, digits, {@code -} and {@code _}. The command {@code kafka-storage.sh random-uuid} prints a valid id
      */
     public KafkaCluster clusterId(String clusterId) {
         return Copy.withPresent(this, KafkaCluster::clusterId, clusterId);
     }
 
     /**
-     * The same cluster for a laptop, kind, minikube or a test. Call it last: what you describe after it is not made small.
+     * Shrinks the cluster to fit a laptop, kind, minikube or a test. Call this method last, because it does not affect options that you set
+     * after it.
      *
      * <ul>
-     *   <li>Each container requests at most 100m of CPU and 768 MiB of memory, without a CPU limit. A heap that no longer fits follows from it.
-     *   <li>Claims ask for at most 1 GiB, {@code ReadWriteOnce}, of the default StorageClass, and are kept. They also take the place of existing
-     *       claims, directories and disks of nodes. No StorageClass is generated, and an emptyDir is on disk, without a promise about lost pods.
-     *   <li>Pods are kept apart and spread only where possible, on any node, with the cluster's own priority, scheduler and runtime.
-     *   <li>Racks, objects for the Prometheus operator, load balancers and Gateways are left out. Node ports stay: a second cluster needs others.
-     *   <li>Where you limit the bytes of a partition ({@code log.retention.bytes}), the limit is at most 512 MiB. A buffer that you set for
-     *       the log cleaner is at most 128 MiB.
+     *   <li>Each container requests at most 100m of CPU and 768 MiB of memory, and has no CPU limit. A heap that no longer fits is reduced.
+     *   <li>Claims request at most 1 GiB from the default StorageClass, are {@code ReadWriteOnce}, and are retained. No StorageClass is
+     *       generated.
+     *   <li>New claims replace existing claims, host directories and local disks. An emptyDir is stored on disk, and {@code survivesLossOf} is
+     *       ignored.
+     *   <li>Pods can run on any node, and are separated and spread only where possible. They use the default priority, scheduler and runtime.
+     *   <li>Racks, Prometheus Operator objects, load balancers and Gateways are left out. Node ports are kept, so a second cluster needs
+     *       different ports.
+     *   <li>If you set {@code log.retention.bytes}, it is capped at 512 MiB. If you set the log cleaner's buffer, it is capped at 128 MiB.
      * </ul>
      *
-     * <p>Everything else stays as described, also names, and Secrets, which must exist. Beside the production cluster, say {@code
-     * .name("orders-small").namespace("test").small()}.
+     * <p>Everything else stays as described, including names and the Secrets that must exist. To run a small copy next to the production
+     * cluster, append {@code .name("orders-small").namespace("test").small()}.
      *
-     * <p>Caution: a retention time for production stays, too, and soon fills 1 GiB. A cluster that runs cannot be made small: its claims
-     * cannot shrink.
+     * <p>Caution: retention times do not change, so a production value can soon fill 1 GiB. You cannot apply {@code small()} to a running
+     * cluster, because its claims cannot shrink.
      */
     public KafkaCluster small() {
         return SmallProfile.of(this);

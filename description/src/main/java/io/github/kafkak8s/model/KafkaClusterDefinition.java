@@ -1,34 +1,37 @@
 package io.github.kafkak8s.model;
 
 /**
- * Implement this interface in your build. The plugin finds every public class that implements it and has a public
- * constructor without parameters, and renders the cluster that the class returns.
+ * To describe a cluster, implement {@code KafkaClusterDefinition} in a public class with a public no-argument
+ * constructor. The Maven plugin finds every such class in your project and generates the files for its cluster.
  */
 @FunctionalInterface
 public interface KafkaClusterDefinition {
 
     /**
-     * Describes the cluster. The plugin calls this method once for each rendering. The result must not depend on time,
-     * host or environment variables, or two renderings differ.
+     * Returns the description of the cluster. The plugin calls this method once each time it generates the files. The
+     * result must not depend on the time, the host or environment variables, or the files would differ between runs.
      */
     KafkaCluster define();
 
     /**
-     * The environment, e.g. {@code production}: the output is in {@code production/orders/} instead of {@code orders/}, so that
-     * one module can describe {@code orders} for several. Names in Kubernetes stay as they are. Default: none.
+     * Returns the name of the environment, such as {@code production}. The files for the cluster {@code orders} are
+     * then written to {@code production/orders/} instead of {@code orders/}. This lets one Maven module describe the
+     * same cluster for several environments. Default: none.
      *
-     * <p>Caution: this separates folders only. Give each environment a namespace or a {@linkplain #kubernetesCluster Kubernetes
-     * cluster} of its own.
+     * <p>Caution: the environment changes only the folder, not the names in Kubernetes. Give each environment its own
+     * namespace or {@linkplain #kubernetesCluster Kubernetes cluster}.
      */
     default String environment() {
         return "";
     }
 
     /**
-     * The name of the Kubernetes cluster to which you apply the output, such as the name of its context in {@code kubectl}. Two
-     * definitions for one Kubernetes cluster must not render the same object, such as {@code orders-broker} in the namespace
-     * {@code kafka}: the second one would replace the first. Only {@code inventory.sha256} contains this name. Default: all
-     * definitions are for the same Kubernetes cluster.
+     * Returns the name of the Kubernetes cluster that you deploy to, such as the name of its {@code kubectl} context.
+     * The name appears only in {@code inventory.sha256}. By default, all descriptions are for the same Kubernetes
+     * cluster.
+     *
+     * <p>Two descriptions for one Kubernetes cluster must not generate the same object, such as {@code orders-broker}
+     * in the namespace {@code kafka}. The second object would replace the first.
      */
     default String kubernetesCluster() {
         return "";

@@ -5,12 +5,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A version of Apache Kafka of one of the {@linkplain #LINES supported lines}. It picks the default image and the table of valid
- * broker keys. 3.9 is the last line with ZooKeeper.
+ * A {@code KafkaVersion} is a release of Apache Kafka from one of the {@linkplain #LINES supported minor versions}. It
+ * determines the default image and which broker settings are valid. Kafka 3.9 is the last minor version that supports
+ * ZooKeeper.
  *
- * @param major e.g. 4
- * @param minor e.g. 3
- * @param patch e.g. 1
+ * @param major the major version, such as 4
+ * @param minor the minor version, such as 3
+ * @param patch the patch version, such as 1
  */
 public record KafkaVersion(int major, int minor, int patch) {
     // First, since the constructor reads it.
@@ -29,7 +30,7 @@ public record KafkaVersion(int major, int minor, int patch) {
     public static final KafkaVersion V4_3_2 = new KafkaVersion(4, 3, 2);
     public static final KafkaVersion V4_4_0 = new KafkaVersion(4, 4, 0);
 
-    /** The newest version of each line that this release knows, in the order of {@link #LINES}. */
+    /** The newest known release of each minor version, in the order of {@link #LINES}. */
     public static final List<KafkaVersion> NEWEST = List.of(V3_9_2, V4_0_2, V4_1_2, V4_2_2, V4_3_2, V4_4_0);
 
     /** What a new cluster runs if its description names no version. Its image must exist. */
@@ -37,18 +38,18 @@ public record KafkaVersion(int major, int minor, int patch) {
 
     private static final Pattern VERSION = Pattern.compile("(\\d{1,3})\\.(\\d{1,3})\\.(\\d{1,3})");
 
-    /** @throws IllegalArgumentException if the version is of no supported line */
+    /** @throws IllegalArgumentException if the minor version is not supported */
     public KafkaVersion {
         if (!LINES.contains(major + "." + minor)) {
             throw new IllegalArgumentException("kafka version: " + major + "." + minor + "." + patch
-                    + " is of no supported line; use " + String.join(", ", LINES));
+                    + " is not supported; use a release of " + String.join(", ", LINES));
         }
     }
 
     /**
-     * Reads a version such as {@code 3.9.2}, for a patch that has no constant here.
+     * Parses a version such as {@code 3.9.2}. Use this method for a patch release that has no constant.
      *
-     * @throws IllegalArgumentException if the text is not a version, or not of a supported line
+     * @throws IllegalArgumentException if the text is not a version, or its minor version is not supported
      */
     public static KafkaVersion of(String version) {
         Matcher matcher = VERSION.matcher(version);
@@ -62,7 +63,7 @@ public record KafkaVersion(int major, int minor, int patch) {
                 Integer.parseInt(matcher.group(3)));
     }
 
-    /** Major and minor version, e.g. {@code 4.3}: what a table of broker keys belongs to. */
+    /** Returns the major and minor version, such as {@code 4.3}, which determines the valid broker settings. */
     public String line() {
         return major + "." + minor;
     }
@@ -83,8 +84,9 @@ public record KafkaVersion(int major, int minor, int patch) {
     }
 
     /**
-     * Whether a cluster that this version starts for the first time keeps that start's {@code min.insync.replicas} in its metadata,
-     * where it beats {@code server.properties}: eligible leader replicas (KIP-966) are on by default since 4.1.
+     * Whether a new cluster of this version stores its initial {@code min.insync.replicas} in its metadata, where the
+     * value overrides {@code server.properties}. The cause is eligible leader replicas (KIP-966), which are on by
+     * default since Kafka 4.1.
      */
     public boolean keepsFirstMinInsync() {
         return isAtLeast(4, 1);

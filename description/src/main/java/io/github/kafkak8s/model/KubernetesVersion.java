@@ -1,10 +1,10 @@
 package io.github.kafkak8s.model;
 
 /**
- * The oldest Kubernetes version on which the output must run: nothing newer is used. Also the version of the Pod
- * Security Standard that a generated Namespace enforces.
+ * The oldest Kubernetes version that the manifests and the chart must support. They use no features of newer versions.
+ * A generated Namespace enforces the Pod Security Standard of this version.
  *
- * @param minor the minor version of Kubernetes 1
+ * @param minor the minor version, such as 34 for Kubernetes 1.34
  */
 public record KubernetesVersion(int minor) {
     public static final KubernetesVersion V1_31 = new KubernetesVersion(31);

@@ -1,9 +1,9 @@
 package io.github.kafkak8s.model;
 
-/** How log lines are written. */
+/** The format of log messages. */
 public enum LogFormat {
-    /** Lines for people. A stack trace has a line for each of its calls. */
+    /** Plain text for people to read. A stack trace spans several lines. */
     TEXT,
-    /** One JSON object in each line, also with a stack trace. */
+    /** One JSON object per line, even if the message contains a stack trace. */
     JSON
 }

@@ -1,6 +1,6 @@
 package io.github.kafkak8s.model;
 
-/** The least severe messages that are logged, as Log4j spells the levels. */
+/** A Log4j level. Messages of this level and of more severe levels are logged. */
 public enum LogLevel {
     TRACE,
     DEBUG,

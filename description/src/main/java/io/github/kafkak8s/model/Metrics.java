@@ -7,25 +7,25 @@ import io.github.kafkak8s.model.unit.Size;
 import io.github.kafkak8s.records.Copy;
 
 /**
- * How brokers and controllers export metrics for Prometheus: {@link #none}, a {@link #javaAgent()} or a
- * {@link #jmxSidecar}. Both run the JMX exporter with a short list of metrics, because a series for each partition takes
- * minutes in big clusters.
+ * Brokers and controllers can export metrics for Prometheus with the JMX exporter, which runs as a {@link #javaAgent()}
+ * or a {@link #jmxSidecar}. Pass your choice to {@link KafkaCluster#metrics}. The exporter reports only a short list of
+ * metrics, because scraping a series for each partition takes minutes in large clusters.
  *
  * @see <a href="https://prometheus.github.io/jmx_exporter/">JMX exporter</a>
  */
 public sealed interface Metrics {
 
-    /** No metrics endpoint and no open JMX. */
+    /** Turns metrics off. The pods have no metrics endpoint and no open JMX port. */
     static None none() {
         return new None();
     }
 
     /**
-     * Runs the JMX exporter as an agent in Kafka's JVM. This needs less memory than a sidecar, and no JMX port, but each scrape
-     * uses some of Kafka's memory and CPU.
+     * Runs the JMX exporter as an agent in Kafka's JVM. The agent needs less memory than a sidecar and no JMX port, but
+     * each scrape uses some of Kafka's memory and CPU.
      *
-     * <p>An init container copies the agent from Strimzi's public image of Kafka, {@code quay.io/strimzi/kafka}. In a closed
-     * network, {@link KafkaCluster#registryMirror} takes this image from your mirror, too.
+     * <p>An init container copies the agent from Strimzi's public Kafka image, {@code quay.io/strimzi/kafka}. If your
+     * nodes cannot reach that registry, use {@link KafkaCluster#registryMirror}, which also applies to this image.
      *
      * @see <a href="https://strimzi.io/">Strimzi</a>
      */
@@ -34,22 +34,24 @@ public sealed interface Metrics {
     }
 
     /**
-     * Runs the JMX exporter's agent from another image, such as a small image of your own.
+     * Runs the JMX exporter as an agent in Kafka's JVM, and copies the agent from the given image. For example, use a
+     * small image that you build yourself.
      *
      * <p>Caution: Kafka starts only after the agent is copied, so every node must be able to pull the image.
      *
-     * @param image an image with {@code /bin/sh}, {@code cp} and the agent in a folder below {@code /opt}, whatever its version,
-     *     e.g. {@code /opt/jmx_exporter/jmx_prometheus_javaagent-1.6.0.jar}; for another place see {@link JavaAgent#jar}
+     * @param image must contain {@code /bin/sh}, {@code cp}, and any version of the agent in a subfolder of
+     *     {@code /opt}, such as {@code /opt/jmx_exporter/jmx_prometheus_javaagent-1.6.0.jar}. For a different path, use
+     *     {@link JavaAgent#jar}
      */
     static JavaAgent javaAgent(Image image) {
         return new JavaAgent(image, "/opt/*/jmx_prometheus_javaagent*.jar", 9404);
     }
 
     /**
-     * A second container that reads Kafka's JMX over the pod's loopback interface. Prefer {@link #javaAgent()} unless a scrape
-     * must not take memory from Kafka.
+     * Runs the JMX exporter in a sidecar container, which reads Kafka's JMX over the pod's loopback interface. Prefer
+     * {@link #javaAgent()} unless scrapes must not use Kafka's memory.
      *
-     * <p>The container runs the agent of the image that {@link #javaAgent()} uses, with Java from the same image.
+     * <p>The sidecar takes both Java and the exporter from the default image of {@link #javaAgent()}.
      */
     static JmxSidecar jmxSidecar() {
         JavaAgent agent = javaAgent();
@@ -57,11 +59,11 @@ public sealed interface Metrics {
     }
 
     /**
-     * Runs the standalone exporter of your own image in a second container. {@code docs/images.md} shows how to build the image.
+     * Runs the standalone JMX exporter in a sidecar container, from an image that you provide. {@code docs/images.md}
+     * shows how to build the image.
      *
-     * @param image an image with Java and the exporter's standalone jar at
-     *     {@code /opt/jmx_exporter/jmx_prometheus_standalone.jar}; for another place, and for an image with the agent, see
-     *     {@link JmxSidecar#jar}
+     * @param image must contain Java and {@code /opt/jmx_exporter/jmx_prometheus_standalone.jar}. For a different path,
+     *     or to run the agent's jar instead, use {@link JmxSidecar#jar}
      */
     static JmxSidecar jmxSidecar(Image image) {
         return new JmxSidecar(
@@ -71,25 +73,25 @@ public sealed interface Metrics {
                 Resources.of(Cpu.millis(50), Size.mebibytes(256)));
     }
 
-    /** No metrics. */
+    /** The choice to export no metrics. */
     record None() implements Metrics {}
 
-    /** The JMX exporter, wherever it runs. */
+    /** The JMX exporter, either as an agent or as a sidecar. */
     sealed interface Exporter extends Metrics {
-        /** The image that holds it. */
+        /** Returns the image that contains the exporter. */
         Image image();
 
-        /** The path of its jar in the image. */
+        /** Returns the path of the exporter's jar in the image. */
         String jar();
 
-        /** The port of the endpoint {@code /metrics}. */
+        /** Returns the port of the {@code /metrics} endpoint. */
         int port();
 
         /** Replaces the image that contains the exporter. */
         Exporter image(Image image);
     }
 
-    /** The exporter beside Kafka: a second container of the pod, which is ready only while both run. */
+    /** The JMX exporter in a sidecar container next to Kafka. The pod is ready only while both containers run. */
     record JmxSidecar(Image image, String jar, int port, Resources resources) implements Exporter {
         @Override
         public JmxSidecar image(Image image) {
@@ -97,25 +99,26 @@ public sealed interface Metrics {
         }
 
         /**
-         * Path of {@code jmx_prometheus_standalone.jar} in the image. With {@code javaagent} in the name of the file, it is the agent;
-         * its path may contain {@code *} and {@code ?}, as that of {@link JavaAgent#jar}.
+         * Sets the path of {@code jmx_prometheus_standalone.jar} in the image. If the file name contains
+         * {@code javaagent}, the sidecar runs the file as an agent. In that case, the path may contain the wildcards
+         * {@code *} and {@code ?}, as in {@link JavaAgent#jar}.
          */
         public JmxSidecar jar(String jar) {
             return Copy.with(this, JmxSidecar::jar, jar);
         }
 
-        /** Port of the endpoint, default 9404. */
+        /** Sets the port of the {@code /metrics} endpoint. Default: 9404. */
         public JmxSidecar port(int port) {
             return Copy.with(this, JmxSidecar::port, port);
         }
 
-        /** Replaces CPU and memory of the container, default 50m and 256 MiB. */
+        /** Sets the CPU and memory of the sidecar container. Default: 50m and 256 MiB. */
         public JmxSidecar resources(Resources resources) {
             return Copy.with(this, JmxSidecar::resources, resources);
         }
     }
 
-    /** The exporter inside Kafka's JVM. */
+    /** The JMX exporter as an agent in Kafka's JVM. */
     record JavaAgent(Image image, String jar, int port) implements Exporter {
         @Override
         public JavaAgent image(Image image) {
@@ -123,14 +126,15 @@ public sealed interface Metrics {
         }
 
         /**
-         * Path of {@code jmx_prometheus_javaagent.jar} in the image. {@code *} and {@code ?} stand for what may differ in the next
-         * release of the image, as in a shell; of several files the first is taken.
+         * Sets the path of {@code jmx_prometheus_javaagent.jar} in the image. Use the shell wildcards {@code *} and
+         * {@code ?} for parts that may change with the image, such as the version. If several files match, the first is
+         * used.
          */
         public JavaAgent jar(String jar) {
             return Copy.with(this, JavaAgent::jar, jar);
         }
 
-        /** Port of the endpoint, default 9404. */
+        /** Sets the port of the {@code /metrics} endpoint. Default: 9404. */
         public JavaAgent port(int port) {
             return Copy.with(this, JavaAgent::port, port);
         }

@@ -1,22 +1,23 @@
 package io.github.kafkak8s.model;
 
 /**
- * The namespace of every generated object.
+ * A {@code Namespace} selects the Kubernetes namespace for the generated objects. Pass it to
+ * {@link KafkaCluster#namespace(Namespace)}.
  *
- * @param name {@code metadata.namespace}
+ * @param name the value of {@code metadata.namespace}
  * @param created whether the Namespace object itself is generated
  */
 public record Namespace(String name, boolean created) {
-    /** A namespace that exists when the manifests are applied. */
+    /** Uses an existing namespace. Create it before you apply the manifests. */
     public static Namespace existing(String name) {
         return new Namespace(name, false);
     }
 
     /**
-     * Also generates the Namespace, which enforces the Pod Security Standard {@code restricted}.
+     * Adds a Namespace object to the manifests. The namespace enforces the Pod Security Standard {@code restricted}.
      *
-     * <p>Caution: {@code kubectl delete -k} of the manifests then deletes the namespace, and with it all claims. Argo CD and
-     * Flux keep the namespace, because of its annotations.
+     * <p>Caution: if you delete the manifests with {@code kubectl delete -k}, you also delete the namespace and all
+     * PersistentVolumeClaims in it. Annotations prevent Argo CD and Flux from deleting the namespace.
      *
      * @see <a href="https://kubernetes.io/docs/concepts/security/pod-security-standards/">Kubernetes: Pod Security
      *     Standards</a>

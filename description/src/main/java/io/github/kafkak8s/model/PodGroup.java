@@ -20,33 +20,34 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /**
- * Pods of one role: brokers, KRaft controllers or ZooKeeper servers. Each group is a StatefulSet with a headless Service
- * and a ServiceAccount, and by default also a NetworkPolicy and a PodDisruptionBudget.
+ * The methods of {@code PodGroup} configure the pods of one role. Call them on {@link Brokers}, on
+ * {@linkplain KRaft#dedicated dedicated controllers} or on a {@linkplain ZooKeeper#ensemble ZooKeeper ensemble}, for example
+ * {@code Brokers.of(3).heapPercent(40)}. Each group gets a StatefulSet, a headless Service and a ServiceAccount, and by default a NetworkPolicy
+ * and a PodDisruptionBudget.
  *
  * @param <G> the group itself, so that calls can be chained
  */
 public sealed interface PodGroup<G extends PodGroup<G>> extends Extensible<G>
         permits Brokers, KRaft.Dedicated, ZooKeeper.Ensemble {
 
-    /** {@code spec.replicas} of the StatefulSet. */
+    /** Returns the number of pods, which is {@code spec.replicas} of the StatefulSet. */
     int count();
 
-    /** Where each pod keeps its data. */
+    /** Returns where each pod stores its data. */
     Storage storage();
 
-    /** Sets where each pod keeps its data. Default: a claim of 10 GiB. */
+    /** Sets where each pod stores its data. Default: a PersistentVolumeClaim of 10 GiB. */
     G storage(Storage storage);
 
-    /** The settings that all groups have. */
+    /** Returns the pod options of this group. */
     PodSettings pods();
 
-    /** Replaces the settings that all groups have. */
+    /** Replaces all pod options of this group at once, such as {@link #image}, {@link #resources} and {@link #placement}. */
     G pods(PodSettings pods);
 
     /**
-     * The name of the StatefulSet, and so of its pods ({@code name-0}, {@code name-1} …), ServiceAccount,
-     * PodDisruptionBudget and NetworkPolicy. Default: cluster name and role, e.g. {@code orders-broker}. At most 52
-     * characters.
+     * Sets the name of the StatefulSet, ServiceAccount, PodDisruptionBudget and NetworkPolicy. The pods are named {@code name-0}, {@code name-1}
+     * and so on. Use at most 52 characters. Default: the cluster's name and the role, such as {@code orders-broker}.
      *
      * <p>Caution: a new name creates a new StatefulSet, with new, empty claims.
      */
@@ -55,33 +56,33 @@ public sealed interface PodGroup<G extends PodGroup<G>> extends Extensible<G>
     }
 
     /**
-     * Name of the headless service that gives each pod its DNS name: {@code pod.service.namespace.svc.cluster.local}.
-     * Default: the StatefulSet's name and {@code -headless}. {@code spec.serviceName} is immutable.
+     * Sets the name of the headless Service, which gives each pod its DNS name, {@code pod.service.namespace.svc.cluster.local}. Writes
+     * {@code spec.serviceName}, which is immutable in Kubernetes. Default: the StatefulSet's name followed by {@code -headless}.
      */
     default G serviceName(String serviceName) {
         return pods(pods().names(Copy.withPresent(pods().names(), PodSettings.Names::service, serviceName)));
     }
 
     /**
-     * The container image. Default: {@code docker.io/apache/kafka} at the cluster's Kafka version; for controllers the image
-     * of the brokers; for ZooKeeper {@code docker.io/library/zookeeper}. Another image needs the same layout, except for what
-     * {@link Image#scripts} describes.
+     * Sets the container image. By default, brokers use {@code docker.io/apache/kafka} in the cluster's Kafka version, and controllers use the
+     * brokers' image. ZooKeeper uses {@code docker.io/library/zookeeper}. A custom image needs the same file layout, except for the differences
+     * that you declare with {@link Image#scripts}.
      *
-     * <p>Caution: {@link Image#of} is for images that declare no volume. For copies of the public images, use
-     * {@link Image#kafka}, {@link Image#confluentKafka} or {@link Image#zooKeeper}, which know their volumes.
+     * <p>Caution: use {@link Image#of} only for images that declare no volumes. For copies of the public images, use {@link Image#kafka},
+     * {@link Image#confluentKafka} or {@link Image#zooKeeper}, which account for the volumes of those images.
      */
     default G image(Image image) {
         return pods(Copy.withPresent(pods(), PodSettings::image, image));
     }
 
-    /** CPU and memory of the main container. Default: 1 core and 2 GiB for a broker, half of that for other pods. */
+    /** Sets the CPU and memory of the main container. Default: 1 core and 2 GiB for brokers, and half of that for other pods. */
     default G resources(Resources resources) {
         return pods(Copy.with(pods(), PodSettings::resources, resources));
     }
 
     /**
-     * Size of the Java heap ({@code -Xms} and {@code -Xmx}, whole mebibytes). Default: half of the memory, at most 6
-     * GiB; the rest is page cache, which serves consumers.
+     * Sets the size of the Java heap. Writes {@code -Xms} and {@code -Xmx} in whole mebibytes. Default: half of the container's memory, but at
+     * most 6 GiB. The remaining memory is page cache, from which Kafka serves consumers.
      *
      * @see <a href="https://kafka.apache.org/documentation/#java">Kafka: Java Version</a>
      */
@@ -90,105 +91,103 @@ public sealed interface PodGroup<G extends PodGroup<G>> extends Extensible<G>
     }
 
     /**
-     * The share of the memory that is Java heap, if you set no {@link #heap}. Default: 50 percent, at most 6 GiB.
+     * Sets the Java heap as a percentage of the container's memory, up to 6 GiB. Applies only if you do not set {@link #heap}. Default: 50.
      *
-     * <p>Caution: the rest is page cache, which serves consumers. Kafka gets at most half of the memory as heap.
-     *
-     * @param percent from 1 to 90; a rule refuses more than 50 for brokers and controllers
+     * @param percent must be between 1 and 90. Brokers and controllers allow at most 50, because Kafka needs the rest as page cache for
+     *     consumers
      */
     default G heapPercent(int percent) {
         return pods(pods().jvm(pods().jvm().heapPercent(percent)));
     }
 
     /**
-     * The garbage collector of the JVM. Writes {@code KAFKA_JVM_PERFORMANCE_OPTS}, for ZooKeeper a part of
-     * {@code SERVER_JVMFLAGS}. Default: what the image's scripts choose, for Kafka G1 with pauses of 20 ms as its aim.
+     * Sets the JVM's garbage collector. Writes {@code KAFKA_JVM_PERFORMANCE_OPTS}, or part of {@code SERVER_JVMFLAGS} for ZooKeeper. By default,
+     * the image's scripts choose the collector. For Kafka, they choose G1 with a pause target of 20 ms.
      *
-     * <p>Caution: this replaces all performance options of Kafka's scripts. {@link GarbageCollector#G1} has the same
-     * ones.
+     * <p>Caution: this option replaces all JVM performance options of Kafka's scripts. {@link GarbageCollector#G1} sets the same options as the
+     * scripts.
      */
     default G garbageCollector(GarbageCollector collector) {
         return pods(pods().jvm(pods().jvm().collector(collector)));
     }
 
     /**
-     * Adds an option of the JVM, e.g. {@code jvmOption("-XX:MaxDirectMemorySize=512m")}. Writes {@code KAFKA_OPTS}, for
-     * ZooKeeper a part of {@code SERVER_JVMFLAGS}. Tools that you run with {@code kubectl exec} do not get the option.
+     * Adds a JVM option, for example {@code jvmOption("-XX:MaxDirectMemorySize=512m")}. Writes {@code KAFKA_OPTS}, or part of
+     * {@code SERVER_JVMFLAGS} for ZooKeeper. Tools that you run with {@code kubectl exec} do not get the option.
      *
-     * <p>Caution: with an unknown option, the JVM does not start. An option that writes files needs a writable folder.
+     * <p>Caution: the JVM does not start with an unknown option. An option that writes files needs a writable folder.
      *
-     * @param option one word; a rule refuses special characters of the shell, and options that have their own method
+     * @param option must not contain spaces or special shell characters. {@code generate} refuses options that have their own method, such as
+     *     {@link #heap}
      */
     default G jvmOption(String option) {
         return pods(pods().jvm(pods().jvm().option(option)));
     }
 
     /**
-     * Adds a system property of the JVM, {@code -Dkey=value}. Writes {@code KAFKA_OPTS}, for ZooKeeper a part of
-     * {@code SERVER_JVMFLAGS}. Tools that you run with {@code kubectl exec} do not get the property.
+     * Adds a JVM system property, {@code -Dkey=value}. Writes {@code KAFKA_OPTS}, or part of {@code SERVER_JVMFLAGS} for ZooKeeper. Tools that
+     * you run with {@code kubectl exec} do not get the property.
      *
-     * <p>Caution: never use it for a secret. Everybody who can list processes or read the ConfigMap sees the value.
+     * <p>Caution: never put a secret in a system property. Anyone who can list processes or read the ConfigMap can see the value.
      *
-     * @param value a rule refuses white space and special characters of the shell
+     * @param value must not contain white space or special shell characters
      */
     default G systemProperty(String key, String value) {
         return pods(pods().jvm(pods().jvm().systemProperty(key, value)));
     }
 
     /**
-     * Where the pods run. Default: on different hosts where possible, spread over zones.
+     * Sets where the pods run. By default, they run on different nodes where possible, and are spread over zones.
      *
-     * <p>Caution: this replaces the whole default. Add {@link Placement#spread(Topology)} to spread the pods over
-     * zones.
+     * <p>Caution: your placement replaces both defaults. To keep spreading the pods over zones, add {@link Placement#spread(Topology)}.
      */
     default G placement(Placement placement) {
         return pods(Copy.with(pods(), PodSettings::placement, placement));
     }
 
-    /** Adds a label to the pods. Never part of a selector; {@code app.kubernetes.io/name} and the like are the generator's. */
+    /** Adds a label to the pods. It is never used in a selector. Generated labels, such as {@code app.kubernetes.io/name}, are reserved. */
     default G label(String key, String value) {
         return pods(pods().metadata(pods().metadata().label(key, value)));
     }
 
-    /** Adds an annotation to the pods. Annotations of {@code checksum} are the generator's. */
+    /** Adds an annotation to the pods. Keys that start with {@code checksum/} are reserved for kafka-k8s. */
     default G annotation(String key, String value) {
         return pods(pods().metadata(pods().metadata().annotation(key, value)));
     }
 
-    /** Adds an annotation to the pods' ServiceAccount, e.g. an identity in a cloud. Pods get it at their next start. */
+    /** Adds an annotation to the pods' ServiceAccount, for example to assign a cloud identity. It takes effect when the pods next start. */
     default G serviceAccountAnnotation(String key, String value) {
         return pods(pods().serviceAccountAnnotation(key, value));
     }
 
     /**
-     * Adds an environment variable to the main container, e.g. {@code env("TZ", "Etc/UTC")}. Writes an entry of {@code env}, after the
-     * generator's own ones and sorted by name. Kubernetes expands {@code $(VAR)} in the value, where {@code VAR} is an earlier entry, e.g.
-     * {@code $(POD_NAME)}, or a key of {@link #envFromSecret}; {@code $$(VAR)} stays {@code $(VAR)}.
+     * Adds an environment variable to the main container, for example {@code env("TZ", "Etc/UTC")}. Your variables appear in {@code env} after
+     * the generated ones, sorted by name. Kubernetes expands {@code $(VAR)} in the value if {@code VAR} is an earlier entry, such as
+     * {@code POD_NAME}, or comes from {@link #envFromSecret}. For a literal {@code $(VAR)}, write {@code $$(VAR)}.
      *
-     * <p>Caution: each tool that is run with {@code kubectl exec} gets the variable too. Variables that the generator sets,
-     * and those that look like secrets, are refused.
+     * <p>Caution: tools that you run with {@code kubectl exec} also get the variable. {@code generate} refuses variables that kafka-k8s sets
+     * itself, and variables that look like secrets.
      */
     default G env(String name, String value) {
         return pods(pods().environment(pods().environment().with(name, value)));
     }
 
     /**
-     * Adds an environment variable whose value comes from elsewhere, e.g. {@code env("NAMESPACE",
-     * EnvironmentSource.field("metadata.namespace"))}. Writes an entry of {@code env} with {@code valueFrom}, before those
-     * with values, which may refer to it.
+     * Adds an environment variable with {@code valueFrom}, for example {@code env("NAMESPACE", EnvironmentSource.field("metadata.namespace"))}.
+     * It appears in {@code env} before your variables with literal values, so they can refer to it.
      */
     default G env(String name, EnvironmentSource source) {
         return pods(pods().environment(pods().environment().with(name, source)));
     }
 
     /**
-     * Makes each key of a Secret an environment variable of the main container. Writes an entry of {@code envFrom}, in the
-     * order of the calls. If two Secrets have the same key, the later Secret wins. {@link #env} wins over both.
+     * Adds each key of a Secret as an environment variable of the main container. Writes an entry in {@code envFrom}. If two Secrets contain the
+     * same key, the Secret that you add later wins. {@link #env} overrides both.
      *
-     * <p>Caution: create the Secret yourself, since no pod starts without it. A change of the Secret restarts no pod. Its key
-     * {@code JMX_PORT} would break every tool that you run with {@code kubectl exec}.
+     * <p>Caution: create the Secret yourself, because the pods do not start without it. Changing the Secret does not restart the pods. Do not
+     * put {@code JMX_PORT} in the Secret, because that variable breaks every tool that you run with {@code kubectl exec}.
      *
-     * @param secret name of a Secret in the cluster's namespace
+     * @param secret the name of a Secret in the cluster's namespace
      */
     default G envFromSecret(String secret) {
         return pods(pods().environment(pods().environment().withSecret(secret)));
@@ -235,37 +234,37 @@ public sealed interface PodGroup<G extends PodGroup<G>> extends Extensible<G>
         return Extensible.super.hostAlias(ip, hostnames);
     }
 
-    /** The user that the containers run as. Default: user and group 1000. */
+    /** Sets the user that the containers run as. Default: user 1000 and group 1000. */
     default G security(PodSecurity security) {
         return pods(pods().security(security));
     }
 
     /**
-     * The PriorityClass of the pods: which ones make room when a node is full. Writes {@code priorityClassName}.
+     * Sets the pods' PriorityClass, which determines which pods Kubernetes evicts when a node is full. Writes {@code priorityClassName}.
      *
-     * <p>Caution: the class must exist, or no pod is created.
+     * <p>Caution: the PriorityClass must exist, or Kubernetes creates no pods.
      */
     default G priorityClass(String name) {
         return pods(pods().classes(pods().classes().priority(Optional.of(name))));
     }
 
-    /** The scheduler of the pods. Writes {@code schedulerName}; without that scheduler pods stay {@code Pending}. */
+    /** Sets the pods' scheduler. Writes {@code schedulerName}. If that scheduler is not running, the pods stay {@code Pending}. */
     default G scheduler(String name) {
         return pods(pods().classes(pods().classes().scheduler(Optional.of(name))));
     }
 
-    /** The RuntimeClass of the pods. Writes {@code runtimeClassName}; the class must exist, or no pod is created. */
+    /** Sets the pods' RuntimeClass. Writes {@code runtimeClassName}. The RuntimeClass must exist, or Kubernetes creates no pods. */
     default G runtimeClass(String name) {
         return pods(pods().classes(pods().classes().runtime(Optional.of(name))));
     }
 
     /**
-     * What happens to the claims when the StatefulSet is deleted or scaled in. Default: they are kept in both cases.
+     * Sets what happens to the claims when the StatefulSet is deleted or scaled down. By default, they are retained in both cases.
      *
-     * <p>Caution: {@link ClaimRetention.Policy#DELETE} deletes records; when the StatefulSet is deleted, all of them.
+     * <p>Caution: {@link ClaimRetention.Policy#DELETE} deletes the records with the claims. As {@code whenDeleted}, it deletes all records of
+     * the StatefulSet.
      *
-     * @see <a
-     *     href="https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/#persistentvolumeclaim-retention">Kubernetes:
+     * @see <a href="https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/#persistentvolumeclaim-retention">Kubernetes:
      *     PersistentVolumeClaim retention</a>
      */
     default G claimRetention(ClaimRetention.Policy whenDeleted, ClaimRetention.Policy whenScaled) {
@@ -273,22 +272,22 @@ public sealed interface PodGroup<G extends PodGroup<G>> extends Extensible<G>
     }
 
     /**
-     * Time for a clean shutdown, whole seconds. A broker that is killed earlier recovers its logs at the next start. Default: two
-     * minutes for Kafka, 30 seconds for ZooKeeper.
+     * Sets the time allowed for a clean shutdown, in whole seconds. A broker that is killed before it finishes must recover its logs at the next
+     * start. Default: two minutes for Kafka, and 30 seconds for ZooKeeper.
      *
-     * <p>{@code terminationGracePeriodSeconds} also contains the time for which a pod first waits. A broker waits up to three minutes for
-     * each pool, until other replicas are in sync; a controller or ZooKeeper server up to ten, until the others are a majority.
+     * <p>{@code terminationGracePeriodSeconds} is longer, because a pod waits before it shuts down. A broker waits up to three minutes per pool
+     * for the other replicas to be in sync. A controller or ZooKeeper server waits up to ten minutes for the other members to form a majority.
      *
-     * <p>Caution: controllers and ZooKeeper servers run for another 15 seconds, because brokers that stop at the same time cannot
-     * leave without them. At least 20 seconds there, and 5 for brokers.
+     * @param shutdownGrace at least 5 seconds for brokers, and at least 20 for controllers and ZooKeeper servers. Those keep running for the
+     *     first 15 seconds, because brokers that stop at the same time need them
      */
     default G shutdownGrace(Duration shutdownGrace) {
         return pods(pods().timing(Copy.with(pods().timing(), PodSettings.Timing::shutdownGrace, shutdownGrace)));
     }
 
     /**
-     * How long a start may take before the container is restarted, whole seconds. Writes {@code startupProbe}. One hour by
-     * default, since a broker opens its port only after log recovery.
+     * Sets how long a start may take before Kubernetes restarts the container, in whole seconds. Writes {@code startupProbe}. The default for
+     * Kafka is one hour, because a broker opens its port only after log recovery. The default for ZooKeeper is ten minutes.
      *
      * @see <a href="https://issues.apache.org/jira/browse/KAFKA-14658">KAFKA-14658</a>
      */

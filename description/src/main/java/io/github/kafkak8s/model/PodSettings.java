@@ -16,7 +16,10 @@ import java.util.Collections;
 import java.util.Optional;
 import java.util.SortedMap;
 
-/** What the pods of every role have in common; set through the methods of {@link PodGroup}, which document each. */
+/**
+ * The options that brokers, controllers and ZooKeeper servers have in common, which you set with the methods of
+ * {@link PodGroup}.
+ */
 public record PodSettings(
         Names names,
         Optional<Image> image,
@@ -35,7 +38,7 @@ public record PodSettings(
         serviceAccountAnnotations = Copy.of(serviceAccountAnnotations);
     }
 
-    /** Names that replace the derived ones. */
+    /** Custom names for the StatefulSet and its headless Service. */
     public record Names(Optional<String> statefulSet, Optional<String> service) {}
 
     /** Additional labels and annotations, sorted by key. */
@@ -58,7 +61,7 @@ public record PodSettings(
         }
     }
 
-    /** How long a clean shutdown and a start may take. */
+    /** The time limits for a clean shutdown and for a start. */
     public record Timing(Duration shutdownGrace, Duration startupTimeout) {}
 
     /** Pods on different hosts where possible, spread over zones. */
@@ -88,7 +91,7 @@ public record PodSettings(
         return Copy.with(this, PodSettings::jvm, jvm);
     }
 
-    /** Replaces priority, scheduler and runtime. */
+    /** Replaces the PriorityClass, the scheduler and the RuntimeClass. */
     public PodSettings classes(SchedulingClasses classes) {
         return Copy.with(this, PodSettings::classes, classes);
     }
@@ -107,7 +110,7 @@ public record PodSettings(
         return Copy.with(this, PodSettings::environment, environment);
     }
 
-    /** Replaces all further containers, volumes, mounts, ports and host names. */
+    /** Replaces all additional containers, volumes, mounts, ports and host names. */
     public PodSettings additions(Additions additions) {
         return Copy.with(this, PodSettings::additions, additions);
     }

@@ -34,8 +34,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What one pod gets in {@link KafkaCluster#small()}: enough for Kafka, controllers and ZooKeeper to start and serve tests.
- * The sizes of a small test cluster in a chart's README.md are the same.
+ * The CPU, memory and storage that a pod gets with {@link KafkaCluster#small()}. They are enough for brokers,
+ * controllers and ZooKeeper to start and serve tests. The chart's README.md uses the same sizes for a small test
+ * cluster.
  */
 public final class SmallProfile {
     /** {@code resources.requests.cpu} of each container. */

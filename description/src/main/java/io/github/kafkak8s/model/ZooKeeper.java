@@ -8,16 +8,17 @@ import io.github.kafkak8s.records.Copy;
 import java.time.Duration;
 
 /**
- * Metadata in ZooKeeper, for Kafka 3.x only: Kafka 4.0 removed it.
+ * Kafka 3.9 can store its metadata in ZooKeeper. Kafka 4.0 and newer cannot. Pass the result of
+ * {@code ZooKeeper.ensemble} or {@code ZooKeeper.external} to {@link KafkaCluster#coordination}.
  *
  * @see <a href="https://cwiki.apache.org/confluence/display/KAFKA/KIP-500">KIP-500</a>
  */
 public sealed interface ZooKeeper extends Coordination {
 
     /**
-     * An ensemble of its own, generated with the cluster: 3 servers survive one failure, 5 survive two.
+     * Generates a ZooKeeper ensemble for this cluster. Three servers survive one failure, and five survive two.
      *
-     * @param size an odd number of servers
+     * @param size the number of servers, which must be odd
      */
     static Ensemble ensemble(int size) {
         return new Ensemble(
@@ -31,33 +32,36 @@ public sealed interface ZooKeeper extends Coordination {
     }
 
     /**
-     * An ensemble that exists already. Nothing is generated for it.
+     * Connects the brokers to an existing ZooKeeper ensemble. No objects are generated for the ensemble.
      *
-     * @param connect {@code zookeeper.connect}: hosts with ports, and a chroot where several clusters share the
-     *     ensemble, e.g. {@code zk-0.zk:2181,zk-1.zk:2181,zk-2.zk:2181/orders}. Brokers create the chroot
+     * @param connect the value of {@code zookeeper.connect}, such as
+     *     {@code zk-0.zk:2181,zk-1.zk:2181,zk-2.zk:2181/orders}. If several clusters share the ensemble, end it with a
+     *     chroot path such as {@code /orders}. The brokers create that path
      */
     static External external(String connect) {
         return new External(connect);
     }
 
     /**
-     * A generated ensemble, one StatefulSet. Server ids are the pods' ordinals plus 1.
+     * A generated ZooKeeper ensemble, which runs in one StatefulSet. A server's id is its pod's ordinal plus 1.
      *
-     * @param size number of servers
-     * @param storage holds snapshots ({@code dataDir}) and transaction logs ({@code dataLogDir}); if it is lost, Kafka
-     *     no longer knows any of its topics
-     * @param pods settings shared by all groups
+     * @param size the number of servers
+     * @param storage the storage for snapshots ({@code dataDir}) and transaction logs ({@code dataLogDir}); if it is
+     *     lost, Kafka loses the metadata of all topics
+     * @param pods the options that ZooKeeper servers have in common with brokers and controllers
      * @param encrypted whether servers and brokers need certificates
      */
     record Ensemble(int size, Storage storage, PodSettings pods, boolean encrypted)
             implements ZooKeeper, PodGroup<Ensemble> {
 
         /**
-         * Encrypts connections to ZooKeeper and between its servers, and requires a certificate of the cluster's CA. Needs
+         * Encrypts the connections to ZooKeeper and between its servers. Each connection must present a certificate
+         * from the cluster's CA. Requires
          * {@linkplain io.github.kafkak8s.model.listener.Security#certificates certificates}.
          *
-         * <p>Caution: ZooKeeper accepts any certificate of the CA, also the certificate of a client, so NetworkPolicies must still block other
-         * pods. To turn mutual TLS on in a running cluster, stop all pods, and then start them again.
+         * <p>Caution: ZooKeeper accepts any certificate from that CA, including those of Kafka clients, so
+         * NetworkPolicies must still block other pods. To turn on mutual TLS in a running cluster, stop all pods and
+         * then start them again.
          */
         public Ensemble mutualTls() {
             return Copy.with(this, Ensemble::encrypted, true);
@@ -79,6 +83,6 @@ public sealed interface ZooKeeper extends Coordination {
         }
     }
 
-    /** An ensemble that somebody else runs. */
+    /** An existing ZooKeeper ensemble that kafka-k8s does not generate. */
     record External(String connect) implements ZooKeeper {}
 }

@@ -16,7 +16,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-/** Copies with one change, since neither records nor the collections in them ever change. */
+/** Creates modified copies of immutable records and collections. */
 public final class Copy {
     private static final ClassValue<Shape> SHAPES = new ClassValue<>() {
         @Override
@@ -42,13 +42,16 @@ public final class Copy {
     /** The canonical constructor of a record, and its components in the same order. */
     private record Shape(Constructor<?> constructor, List<Method> accessors) {}
 
-    /** The same record with another value of one component: {@code Copy.with(this, Brokers::count, 5)}. It refuses null. */
+    /**
+     * Returns a copy of a record with one component changed, such as {@code Copy.with(this, Brokers::count, 5)}. The
+     * value must not be null.
+     */
     @SuppressWarnings("unchecked") // The constructor is that of the original.
     public static <R extends Record, T> R with(R original, Component<R, T> component, T value) {
         String name = MethodReference.of(component).name();
         Objects.requireNonNull(value, () -> name + " is null");
         if (value instanceof Collection<?> all) {
-            all.forEach(each -> Objects.requireNonNull(each, () -> "one of " + name + " is null"));
+            all.forEach(each -> Objects.requireNonNull(each, () -> name + " contains null"));
         }
         Map<String, Object> components = components(original);
         components.put(name, value);
@@ -60,7 +63,7 @@ public final class Copy {
         }
     }
 
-    /** The same for an optional component, which then has this value. */
+    /** Returns a copy of a record in which an optional component has the given value. */
     public static <R extends Record, T> R withPresent(R original, Component<R, Optional<T>> component, T value) {
         return with(original, component, value == null ? null : Optional.of(value));
     }
@@ -88,7 +91,7 @@ public final class Copy {
         return Collections.unmodifiableList(new ArrayList<>(original));
     }
 
-    /** The same list with one more element at its end. */
+    /** Returns a copy of a list with one element appended. */
     public static <T> List<T> plus(List<T> original, T element) {
         List<T> copy = new ArrayList<>(original);
         copy.add(element);
@@ -96,9 +99,9 @@ public final class Copy {
     }
 
     /**
-     * The same map with one more entry, or with another value of this key.
+     * Returns a copy of a map with one entry added or replaced.
      *
-     * @param what it contains, for the message if the key or the value is null
+     * @param what the map's name in the error message for a null key or value
      */
     public static <K, V> SortedMap<K, V> plus(String what, SortedMap<K, V> original, K key, V value) {
         Objects.requireNonNull(key, () -> "a key of " + what + " is null");

@@ -7,18 +7,19 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The method behind a reference such as {@code Brokers::count}. Unlike a name in a text, the compiler checks it.
+ * The method behind a reference such as {@code Brokers::count}. The compiler checks a reference, unlike a name in a
+ * string.
  *
- * @param type that has the method
- * @param name of the method
+ * @param type the type that declares the method
+ * @param name the method's name
  */
 public record MethodReference(Class<?> type, String name) {
     private static final Map<Class<?>, MethodReference> KNOWN = new ConcurrentHashMap<>();
 
     /**
-     * The method behind a reference.
+     * Returns the method behind a reference.
      *
-     * @param reference of a serializable type, because only then does Java tell which method it is
+     * @param reference must have a serializable type, because Java reveals the method only for such references
      */
     public static MethodReference of(Serializable reference) {
         // Each reference in the source has a class of its own.

@@ -1,2 +1,5 @@
-/** What Java lacks for records and enums. Not for programs of users: only what is below {@code model} stays as it is. */
+/**
+ * Internal helpers for records and enums. Do not use them in your programs, because only {@code model} and its
+ * subpackages are a stable API.
+ */
 package io.github.kafkak8s.records;

@@ -5,10 +5,11 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * What {@code Chart.yaml} says that the description of the cluster does not know.
+ * The fields of {@code Chart.yaml} that do not come from the cluster's description.
  *
- * @param version the chart's version, SemVer 2 without build metadata; {@link ChartVersion} makes one
- * @param maintainers who answers for the chart, in their order
+ * @param version the chart's version, in SemVer 2 without build metadata; {@link ChartVersion} derives one from a Maven
+ *     version
+ * @param maintainers the chart's maintainers, in the order in which they are listed
  */
 public record ChartInfo(String version, List<Maintainer> maintainers) {
     /** @throws IllegalArgumentException if the version is not SemVer 2, or has build metadata after a {@code +} */
@@ -22,20 +23,21 @@ public record ChartInfo(String version, List<Maintainer> maintainers) {
     }
 
     /**
-     * No maintainers, and the version of a Maven project.
+     * Returns chart information with the version of a Maven project and no maintainers.
      *
-     * @throws IllegalArgumentException if no chart version can be {@linkplain ChartVersion#of made} of it
+     * @throws IllegalArgumentException if the project's version cannot be {@linkplain ChartVersion#of converted} to a
+     *     chart version
      */
     public static ChartInfo of(String projectVersion) {
         return new ChartInfo(ChartVersion.of(projectVersion), List.of());
     }
 
     /**
-     * A person or a team.
+     * A person or team that maintains the chart.
      *
-     * @param name what Helm requires
-     * @param email an address; {@code helm lint} refuses what is none
-     * @param url a page; {@code helm lint} refuses what is no URL
+     * @param name the maintainer's name, which Helm requires
+     * @param email an email address; {@code helm lint} rejects an invalid address
+     * @param url a web page; {@code helm lint} rejects an invalid URL
      */
     public record Maintainer(String name, Optional<String> email, Optional<String> url) {
         /** @throws IllegalArgumentException if the name is blank */

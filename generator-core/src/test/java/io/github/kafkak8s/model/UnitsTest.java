@@ -55,10 +55,10 @@ class UnitsTest {
         refused(() -> Cpu.millis(0), "cpu: 0m; a CPU quantity is at least 1m");
         refused(
                 () -> Cpu.of("0.0005"),
-                "cpu: \"0.0005\" is not a valid amount of CPU; write cores or thousandths, e.g. \"2\" or \"500m\"");
+                "cpu: \"0.0005\" is not a valid amount of CPU; write cores or millicores, e.g. \"2\" or \"500m\"");
         refused(
                 () -> KafkaVersion.of("2.8.0"),
-                "kafka version: 2.8.0 is of no supported line; use " + String.join(", ", KafkaVersion.LINES));
+                "kafka version: 2.8.0 is not supported; use a release of " + String.join(", ", KafkaVersion.LINES));
         refused(
                 () -> KafkaVersion.of("4.3"),
                 "kafka version: \"4.3\" is not a version; write major.minor.patch, e.g. 4.3.1");
@@ -83,7 +83,7 @@ class UnitsTest {
                 "image: volume \"/data/\" is not an absolute path without \"..\" and a final slash");
         refused(
                 () -> BrokerConfig.empty().logRetention(Duration.ZERO),
-                "config.logRetention: PT0S is not from one millisecond to 100 years; for ever is"
+                "config.logRetention: PT0S is not between 1 millisecond and 100 years; to keep records forever, use"
                         + " set(\"log.retention.ms\", \"-1\")");
         refused(
                 () -> BrokerConfig.empty().set("num.io.threads", "8\nlisteners=x"),
@@ -99,7 +99,7 @@ class UnitsTest {
         isNull(() -> cluster.kubernetes(null), "kubernetes is null");
         isNull(() -> cluster.logLevel(null), "logLevel is null");
         isNull(() -> cluster.logFormat(null), "logFormat is null");
-        isNull(() -> cluster.imagePullSecrets("a", null), "one of imagePullSecrets is null");
+        isNull(() -> cluster.imagePullSecrets("a", null), "imagePullSecrets contains null");
         isNull(() -> Listener.plaintext("a", 9092).peers((NetworkPeer) null), "one of listener.peers is null");
         isNull(() -> NetworkPeer.namespace(null), "networkPeer.namespace[kubernetes.io/metadata.name] is null");
         isNull(() -> Brokers.of(3).storage(null), "storage is null");

@@ -6,16 +6,19 @@ import java.util.Objects;
 import java.util.SortedMap;
 
 /**
- * Broker settings: lines of {@code server.properties}, after those the generator derives, or in their place. Every key
- * is checked against the table of the cluster's Kafka version, since Kafka itself accepts a misspelled key without a word.
- * Dedicated KRaft controllers get those that they read, too: they decide, for example, how a topic that is created without a
- * replication factor is replicated.
+ * A {@code BrokerConfig} contains your settings for {@code server.properties}. They add to or override the settings
+ * that kafka-k8s derives. Pass them to {@link io.github.kafkak8s.model.Brokers#config}, for example
+ * {@code Brokers.of(3).config(c -> c.numPartitions(6))}.
  *
- * <p>A typed method is named like its key, and checks what it is given at once. For other keys there are {@link #set} and
- * {@link #properties}.
+ * <p>Common settings have a typed method, which is named after the setting and checks its argument immediately. For all
+ * other settings, use {@link Settings#set} or {@link Settings#properties}. {@code generate} checks every key against the cluster's
+ * Kafka version, because Kafka itself silently ignores a misspelled key.
  *
- * @param settings values by key of Kafka
- * @param pluginSettings values by key of plugins
+ * <p>Dedicated controllers also get the settings that apply to them. For example, they need the default replication
+ * factor to create topics.
+ *
+ * @param settings Kafka's settings, by key
+ * @param pluginSettings the settings of plugins, by key
  * @see <a href="https://kafka.apache.org/documentation/#brokerconfigs">Kafka: Broker Configs</a>
  */
 public record BrokerConfig(SortedMap<String, String> settings, SortedMap<String, String> pluginSettings)
@@ -33,7 +36,7 @@ public record BrokerConfig(SortedMap<String, String> settings, SortedMap<String,
         pluginSettings = Copy.of(pluginSettings);
     }
 
-    /** No settings but those that the generator derives. */
+    /** Returns an empty configuration, with which brokers get only the settings that kafka-k8s derives. */
     public static BrokerConfig empty() {
         return new BrokerConfig(Collections.emptySortedMap(), Collections.emptySortedMap());
     }
@@ -46,10 +49,10 @@ public record BrokerConfig(SortedMap<String, String> settings, SortedMap<String,
     }
 
     /**
-     * Sets a key that a plugin on the brokers' class path reads and Kafka does not know, e.g.
-     * {@code cruise.control.metrics.reporter.bootstrap.servers}. It is not checked.
+     * Adds a setting for a plugin on the brokers' class path, such as
+     * {@code cruise.control.metrics.reporter.bootstrap.servers}. The key is not checked against Kafka's settings.
      *
-     * @throws IllegalArgumentException if the value has a line break or another control character
+     * @throws IllegalArgumentException if the value contains a line break or another control character
      */
     public BrokerConfig plugin(String key, String value) {
         return Copy.with(this, BrokerConfig::pluginSettings, with(pluginSettings, key, value));

@@ -1,12 +1,12 @@
 package io.github.kafkak8s.model.broker;
 
-/** What happens to old segments of a topic, as {@code log.cleanup.policy} spells it. */
+/** The values of {@code log.cleanup.policy}, which determines what happens to a topic's old segments. */
 public enum CleanupPolicy {
-    /** They are deleted after the retention. Kafka's default. */
+    /** Old segments are deleted when they exceed the retention limit. This is Kafka's default. */
     DELETE("delete"),
-    /** The last record of each key is kept for ever, whatever the retention. */
+    /** The last record of each key is kept forever, regardless of the retention limit. */
     COMPACT("compact"),
-    /** The last record of each key is kept, until the retention ends. */
+    /** The last record of each key is kept until it exceeds the retention limit. */
     COMPACT_AND_DELETE("compact,delete");
 
     private final String text;

@@ -2,9 +2,9 @@ package io.github.kafkak8s.model.broker;
 
 import java.util.Locale;
 
-/** How records are compressed on disk, as {@code compression.type} spells it. */
+/** The values of {@code compression.type}, which determines how records are compressed on disk. */
 public enum Compression {
-    /** As each producer sent them: the broker does not compress again. Kafka's default. */
+    /** Brokers keep the compression that the producer used. This is Kafka's default. */
     PRODUCER,
     UNCOMPRESSED,
     GZIP,

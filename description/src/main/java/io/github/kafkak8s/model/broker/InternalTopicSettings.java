@@ -3,30 +3,35 @@ package io.github.kafkak8s.model.broker;
 import java.time.Duration;
 
 /**
- * The topics that brokers keep for themselves: offsets of consumer groups, transactions, share groups.
+ * Kafka stores the offsets of consumer groups, the state of transactions and the state of share groups in internal
+ * topics.
  *
- * <p>Caution: they are created at their first use, and these numbers have no effect on them afterwards.
+ * <p>Caution: Kafka creates each internal topic on first use. After that, changing the settings for its partitions or
+ * replicas has no effect on the topic.
  *
  * @param <S> the type that has these settings
  */
 public interface InternalTopicSettings<S extends Settings<S>> extends Settings<S> {
     /**
-     * Copies of the consumer groups' offsets. Writes {@code offsets.topic.replication.factor}. Default: 3, or the number
-     * of brokers if less.
+     * Sets the replication factor of the topic that stores consumer offsets. Writes
+     * {@code offsets.topic.replication.factor}. Default: 3, or the number of brokers if there are fewer.
      *
-     * @throws IllegalArgumentException if not from 1 to 32767; a rule refuses more than there are brokers
+     * @param copies the replication factor, which must not exceed the number of brokers
+     * @throws IllegalArgumentException if the number is not between 1 and 32767
      */
     default S offsetsTopicReplicationFactor(int copies) {
         return set("offsets.topic.replication.factor", ValueTexts.copies("offsetsTopicReplicationFactor", copies));
     }
 
     /**
-     * Partitions of the topic of consumer groups' offsets. Writes {@code offsets.topic.num.partitions}; Kafka's default is
-     * 50.
+     * Sets the number of partitions of the topic that stores consumer offsets. Writes
+     * {@code offsets.topic.num.partitions}. Kafka's default is 50.
      *
-     * <p>Caution: never change it on a cluster that runs: each group would be looked for in another partition.
+     * <p>Caution: never change this setting in a running cluster. Kafka would look for each group's offsets in the
+     * wrong partition.
      *
-     * @throws IllegalArgumentException if not from 1 to 10000, the most that Kafka creates at once
+     * @throws IllegalArgumentException if the number is not between 1 and 10000, the most partitions that Kafka creates
+     *     at once
      */
     default S offsetsTopicNumPartitions(int partitions) {
         return set(
@@ -34,12 +39,13 @@ public interface InternalTopicSettings<S extends Settings<S>> extends Settings<S
     }
 
     /**
-     * How long the offsets of a group are kept after its last consumer left. Writes {@code offsets.retention.minutes};
-     * Kafka's default is 7 days.
+     * Sets how long Kafka keeps a group's offsets after its last consumer has left. Writes
+     * {@code offsets.retention.minutes}. Kafka's default is 7 days.
      *
-     * <p>Caution: a group that is away for longer starts where its {@code auto.offset.reset} says, not where it stopped.
+     * <p>Caution: a group that is inactive for longer loses its position. Its consumers then start according to
+     * {@code auto.offset.reset}.
      *
-     * @throws IllegalArgumentException if not a number of whole minutes from one minute to 100 years
+     * @throws IllegalArgumentException unless the duration is between 1 minute and 100 years, in whole minutes
      */
     default S offsetsRetention(Duration retention) {
         String key = "offsets.retention.minutes";
@@ -47,10 +53,11 @@ public interface InternalTopicSettings<S extends Settings<S>> extends Settings<S
     }
 
     /**
-     * Copies of the state of transactions. Writes {@code transaction.state.log.replication.factor}. Default: 3, or the
-     * number of brokers if less.
+     * Sets the replication factor of the topic that stores the state of transactions. Writes
+     * {@code transaction.state.log.replication.factor}. Default: 3, or the number of brokers if there are fewer.
      *
-     * @throws IllegalArgumentException if not from 1 to 32767; a rule refuses more than there are brokers
+     * @param copies the replication factor, which must not exceed the number of brokers
+     * @throws IllegalArgumentException if the number is not between 1 and 32767
      */
     default S transactionStateLogReplicationFactor(int copies) {
         return set(
@@ -59,21 +66,26 @@ public interface InternalTopicSettings<S extends Settings<S>> extends Settings<S
     }
 
     /**
-     * Copies of the state of transactions that must be written. Writes {@code transaction.state.log.min.isr}. Default: one
-     * less than its replication factor when that is at least 3, else 1.
+     * Sets the minimum number of in-sync replicas for the topic that stores the state of transactions. Writes
+     * {@code transaction.state.log.min.isr}. The default is the topic's replication factor minus 1, but at least 1.
      *
-     * @throws IllegalArgumentException if less than 1; a rule refuses what leaves no copy to lose
+     * @param copies must be less than the replication factor, so that writes continue while one broker is down. If the
+     *     factor is 1, use 1
+     * @throws IllegalArgumentException if the number is not between 1 and 32767
      */
     default S transactionStateLogMinIsr(int copies) {
         return set("transaction.state.log.min.isr", ValueTexts.copies("transactionStateLogMinIsr", copies));
     }
 
     /**
-     * Partitions of the topic of transactions. Writes {@code transaction.state.log.num.partitions}; Kafka's default is 50.
+     * Sets the number of partitions of the topic that stores the state of transactions. Writes
+     * {@code transaction.state.log.num.partitions}. Kafka's default is 50.
      *
-     * <p>Caution: never change it on a cluster that runs: each transaction would be looked for in another partition.
+     * <p>Caution: never change this setting in a running cluster. Kafka would look for each transaction in the wrong
+     * partition.
      *
-     * @throws IllegalArgumentException if not from 1 to 10000, the most that Kafka creates at once
+     * @throws IllegalArgumentException if the number is not between 1 and 10000, the most partitions that Kafka creates
+     *     at once
      */
     default S transactionStateLogNumPartitions(int partitions) {
         return set(
@@ -82,12 +94,14 @@ public interface InternalTopicSettings<S extends Settings<S>> extends Settings<S
     }
 
     /**
-     * The longest timeout that a producer may ask for its transactions. Writes {@code transaction.max.timeout.ms}; Kafka's
-     * default is 15 minutes.
+     * Sets the longest transaction timeout that a producer may request. Writes {@code transaction.max.timeout.ms}.
+     * Kafka's default is 15 minutes.
      *
-     * <p>Caution: when a producer dies, consumers with {@code read_committed} wait that long for its transaction.
+     * <p>Caution: if a producer crashes during a transaction, consumers with {@code read_committed} can be blocked for
+     * this long.
      *
-     * @throws IllegalArgumentException if not a number of whole milliseconds from 1000 to 2147483647, some 24 days
+     * @throws IllegalArgumentException unless the duration is between 1 second and 2147483647 ms (about 24 days), in
+     *     whole milliseconds
      */
     default S transactionMaxTimeout(Duration timeout) {
         String key = "transaction.max.timeout.ms";
@@ -95,10 +109,12 @@ public interface InternalTopicSettings<S extends Settings<S>> extends Settings<S
     }
 
     /**
-     * Copies of the state of share groups, from Kafka 4.0. Writes {@code share.coordinator.state.topic.replication.factor}.
-     * Default: 3, or the number of brokers if less.
+     * Sets the replication factor of the topic that stores the state of share groups. Requires Kafka 4.0 or newer.
+     * Writes {@code share.coordinator.state.topic.replication.factor}. Default: 3, or the number of brokers if there
+     * are fewer.
      *
-     * @throws IllegalArgumentException if not from 1 to 32767; a rule refuses more than there are brokers, and Kafka 3.9
+     * @param copies the replication factor, which must not exceed the number of brokers
+     * @throws IllegalArgumentException if the number is not between 1 and 32767
      */
     default S shareCoordinatorStateTopicReplicationFactor(int copies) {
         return set(
@@ -107,11 +123,13 @@ public interface InternalTopicSettings<S extends Settings<S>> extends Settings<S
     }
 
     /**
-     * Copies of the state of share groups that must be written, from Kafka 4.0. Writes
-     * {@code share.coordinator.state.topic.min.isr}. Default: one less than its replication factor when that is at least
-     * 3, else 1.
+     * Sets the minimum number of in-sync replicas for the topic that stores the state of share groups. Requires Kafka
+     * 4.0 or newer. Writes {@code share.coordinator.state.topic.min.isr}. The default is the topic's replication factor
+     * minus 1, but at least 1.
      *
-     * @throws IllegalArgumentException if not from 1 to 32767; a rule refuses what leaves no copy to lose, and Kafka 3.9
+     * @param copies must be less than the replication factor, so that writes continue while one broker is down. If the
+     *     factor is 1, use 1
+     * @throws IllegalArgumentException if the number is not between 1 and 32767
      */
     default S shareCoordinatorStateTopicMinIsr(int copies) {
         return set(

@@ -4,19 +4,20 @@ import io.github.kafkak8s.model.unit.Size;
 import java.time.Duration;
 
 /**
- * How long records are kept, and in which segments: the files of which one is deleted or compacted as a whole.
+ * These settings control how long Kafka keeps records. Kafka stores each partition in files called segments, and always
+ * deletes or compacts whole segments.
  *
  * @param <S> the type that has these settings
  */
 public interface LogSettings<S extends Settings<S>> extends Settings<S> {
     /**
-     * How long records are kept. Writes {@code log.retention.ms}; topics override it with {@code retention.ms}. Kafka's
-     * default is 7 days.
+     * Sets how long Kafka keeps records. Writes {@code log.retention.ms}, which a topic can override with
+     * {@code retention.ms}. Kafka's default is 7 days.
      *
-     * <p>Caution: the segment that is written to is never deleted, so records of a quiet partition stay until
-     * {@link #logRoll} closes it.
+     * <p>Caution: Kafka never deletes the segment that it is writing to. In a partition with little traffic, records
+     * stay until {@link #logRoll} closes that segment.
      *
-     * @throws IllegalArgumentException if not a number of whole milliseconds from 1 to 100 years
+     * @throws IllegalArgumentException unless the duration is between 1 ms and 100 years, in whole milliseconds
      */
     default S logRetention(Duration retention) {
         String key = "log.retention.ms";
@@ -27,29 +28,31 @@ public interface LogSettings<S extends Settings<S>> extends Settings<S> {
                     ValueTexts.refused(
                             "logRetention",
                             retention,
-                            "not from one millisecond to 100 years; for ever is set(\"" + key + "\", \"-1\")"));
+                            "not between 1 millisecond and 100 years; to keep records forever, use set(\"" + key
+                                    + "\", \"-1\")"));
         }
         return set(key, ValueTexts.time("logRetention", key, retention, 1));
     }
 
     /**
-     * How many bytes each <em>partition</em> keeps. Writes {@code log.retention.bytes}; topics override it with
-     * {@code retention.bytes}. Kafka's default is no limit.
+     * Sets how much data each <em>partition</em> keeps. Writes {@code log.retention.bytes}, which a topic can override
+     * with {@code retention.bytes}. Kafka's default is no limit.
      *
-     * <p>Caution: a partition has up to one segment more on disk. With {@link #logRetention(Duration)} too, records go at
-     * whichever limit comes first.
+     * <p>Caution: a partition can exceed this size by up to one segment. The time limit of
+     * {@link #logRetention(Duration)} also applies, and Kafka deletes records as soon as either limit is reached.
      *
-     * @throws IllegalArgumentException if less than 1000000 bytes: mostly a forgotten unit
+     * @throws IllegalArgumentException if the size is less than 1000000 bytes, which usually means that the unit is
+     *     missing
      */
     default S logRetention(Size perPartition) {
         return set("log.retention.bytes", ValueTexts.longSize("logRetention", perPartition, 1_000_000));
     }
 
     /**
-     * How often segments are looked at for deletion. Writes {@code log.retention.check.interval.ms}; Kafka's default is 5
-     * minutes.
+     * Sets how often Kafka checks for segments to delete. Writes {@code log.retention.check.interval.ms}. Kafka's
+     * default is 5 minutes.
      *
-     * @throws IllegalArgumentException if not a number of whole milliseconds from 1 to 100 years
+     * @throws IllegalArgumentException unless the duration is between 1 ms and 100 years, in whole milliseconds
      */
     default S logRetentionCheckInterval(Duration interval) {
         String key = "log.retention.check.interval.ms";
@@ -57,24 +60,24 @@ public interface LogSettings<S extends Settings<S>> extends Settings<S> {
     }
 
     /**
-     * Size of a segment. Writes {@code log.segment.bytes} in bytes; topics override it with {@code segment.bytes}. Kafka's
-     * default is 1 GiB.
+     * Sets the size of a segment. Writes {@code log.segment.bytes}, which a topic can override with
+     * {@code segment.bytes}. Kafka's default is 1 GiB.
      *
-     * <p>Caution: each segment takes two memory maps and up to three open files; small ones of many partitions reach the
-     * limits of the node.
+     * <p>Caution: each segment uses two memory maps and up to three open files. With small segments and many
+     * partitions, a broker can reach the node's limits.
      *
-     * @throws IllegalArgumentException if less than 14 or more than 2147483647 bytes; a rule refuses less than 1 MiB from
-     *     Kafka 4.0
+     * @param size must be at least 1 MiB for Kafka 4.0 or newer
+     * @throws IllegalArgumentException if the size is not between 14 and 2147483647 bytes
      */
     default S logSegmentBytes(Size size) {
         return set("log.segment.bytes", ValueTexts.size("logSegmentBytes", size, 14));
     }
 
     /**
-     * When a segment is closed even if it is not full. Writes {@code log.roll.ms}; topics override it with
-     * {@code segment.ms}. Kafka's default is 7 days.
+     * Sets the time after which Kafka closes a segment, even if it is not full. Writes {@code log.roll.ms}, which a
+     * topic can override with {@code segment.ms}. Kafka's default is 7 days.
      *
-     * @throws IllegalArgumentException if not a number of whole milliseconds from a second to 100 years
+     * @throws IllegalArgumentException unless the duration is between 1 second and 100 years, in whole milliseconds
      */
     default S logRoll(Duration time) {
         String key = "log.roll.ms";
@@ -82,10 +85,11 @@ public interface LogSettings<S extends Settings<S>> extends Settings<S> {
     }
 
     /**
-     * The most by which {@link #logRoll} is shortened at random, so that not all partitions close a segment at once. Writes
-     * {@code log.roll.jitter.ms}; topics override it with {@code segment.jitter.ms}. Kafka's default is none.
+     * Sets the maximum random time that Kafka subtracts from {@link #logRoll}, so that partitions do not all close
+     * their segments at once. Writes {@code log.roll.jitter.ms}, which a topic can override with
+     * {@code segment.jitter.ms}. Kafka's default is 0.
      *
-     * @throws IllegalArgumentException if not a number of whole milliseconds from 0 to 100 years
+     * @throws IllegalArgumentException unless the duration is between 0 and 100 years, in whole milliseconds
      */
     default S logRollJitter(Duration most) {
         String key = "log.roll.jitter.ms";
@@ -93,10 +97,10 @@ public interface LogSettings<S extends Settings<S>> extends Settings<S> {
     }
 
     /**
-     * How long the files of a deleted segment stay. Writes {@code log.segment.delete.delay.ms}; topics override it with
-     * {@code file.delete.delay.ms}. Kafka's default is a minute.
+     * Sets how long the files of a deleted segment stay on disk. Writes {@code log.segment.delete.delay.ms}, which a
+     * topic can override with {@code file.delete.delay.ms}. Kafka's default is 1 minute.
      *
-     * @throws IllegalArgumentException if not a number of whole milliseconds from 0 to 100 years
+     * @throws IllegalArgumentException unless the duration is between 0 and 100 years, in whole milliseconds
      */
     default S logSegmentDeleteDelay(Duration delay) {
         String key = "log.segment.delete.delay.ms";
@@ -104,24 +108,26 @@ public interface LogSettings<S extends Settings<S>> extends Settings<S> {
     }
 
     /**
-     * What happens to old segments. Writes {@code log.cleanup.policy}; topics override it with {@code cleanup.policy}.
-     * Kafka's default is {@link CleanupPolicy#DELETE}.
+     * Sets whether old segments are deleted, compacted or both. Writes {@code log.cleanup.policy}, which a topic can
+     * override with {@code cleanup.policy}. Kafka's default is {@link CleanupPolicy#DELETE}.
      *
-     * <p>Caution: with compaction, brokers refuse records without a key; topics with such records need a policy of their
-     * own.
+     * <p>Caution: with compaction, brokers reject records without a key. Set a different {@code cleanup.policy} on
+     * topics that have such records.
      */
     default S logCleanupPolicy(CleanupPolicy policy) {
         return set("log.cleanup.policy", ValueTexts.word("logCleanupPolicy", policy));
     }
 
     /**
-     * How long a record may wait in memory before it is forced to disk. Writes {@code log.flush.interval.ms}, which topics
-     * override with {@code flush.ms}, and {@code log.flush.scheduler.interval.ms}, since by default Kafka never looks for
-     * records that waited. So it is up to twice as long. Kafka's default leaves it to the operating system.
+     * Sets how long a record may stay in memory before Kafka flushes it to disk. Writes {@code log.flush.interval.ms},
+     * which a topic can override with {@code flush.ms}. By default, Kafka leaves flushing to the operating system.
      *
-     * <p>Caution: Kafka keeps records safe by replication; forcing them to disk costs much throughput.
+     * <p>The option also sets {@code log.flush.scheduler.interval.ms} to the same value, because Kafka otherwise never
+     * checks for overdue records. A record can therefore stay in memory for up to twice the interval.
      *
-     * @throws IllegalArgumentException if not a number of whole milliseconds from 1 to 100 years
+     * <p>Caution: flushing greatly reduces throughput. Kafka normally relies on replication to keep records safe.
+     *
+     * @throws IllegalArgumentException unless the duration is between 1 ms and 100 years, in whole milliseconds
      */
     default S logFlushInterval(Duration interval) {
         String key = "log.flush.interval.ms";
@@ -130,13 +136,13 @@ public interface LogSettings<S extends Settings<S>> extends Settings<S> {
     }
 
     /**
-     * How many records of a partition may wait in memory before they are forced to disk. Writes
-     * {@code log.flush.interval.messages}; topics override it with {@code flush.messages}. Kafka's default leaves it to the
-     * operating system.
+     * Sets how many records a partition may hold in memory before Kafka flushes them to disk. Writes
+     * {@code log.flush.interval.messages}, which a topic can override with {@code flush.messages}. By default, Kafka
+     * leaves flushing to the operating system.
      *
-     * <p>Caution: forcing records to disk costs much throughput, see {@link #logFlushInterval}.
+     * <p>Caution: flushing greatly reduces throughput. See {@link #logFlushInterval}.
      *
-     * @throws IllegalArgumentException if less than 1
+     * @throws IllegalArgumentException if the number is less than 1
      */
     default S logFlushIntervalMessages(long records) {
         return set("log.flush.interval.messages", ValueTexts.whole("logFlushIntervalMessages", records, 1));

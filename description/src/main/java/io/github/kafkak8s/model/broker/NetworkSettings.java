@@ -4,63 +4,66 @@ import io.github.kafkak8s.model.unit.Size;
 import java.time.Duration;
 
 /**
- * Connections of clients and brokers, and what they may send.
+ * These settings limit a broker's connections and the size of requests.
  *
  * @param <S> the type that has these settings
  */
 public interface NetworkSettings<S extends Settings<S>> extends Settings<S> {
     /**
-     * The largest request that brokers take. Writes {@code socket.request.max.bytes} in bytes; Kafka's default is 100 MiB.
+     * Sets the size of the largest request that brokers accept. Writes {@code socket.request.max.bytes}. Kafka's
+     * default is 100 MiB.
      *
-     * <p>Caution: each request is read into the heap as a whole. Not less than {@link TopicSettings#messageMaxBytes}.
+     * <p>Caution: a broker reads each request into its heap in full. The size must not be less than
+     * {@link TopicSettings#messageMaxBytes}.
      *
-     * @throws IllegalArgumentException if more than 2147483647 bytes
+     * @throws IllegalArgumentException if the size exceeds 2147483647 bytes
      */
     default S socketRequestMaxBytes(Size size) {
         return set("socket.request.max.bytes", ValueTexts.size("socketRequestMaxBytes", size, 1));
     }
 
     /**
-     * The send buffer of sockets. Writes {@code socket.send.buffer.bytes} in bytes; Kafka's default is 100 KiB. The
-     * operating system's own is {@code set("socket.send.buffer.bytes", "-1")}.
+     * Sets the size of each socket's send buffer. Writes {@code socket.send.buffer.bytes}. Kafka's default is 100 KiB.
+     * To use the operating system's default, call {@code set("socket.send.buffer.bytes", "-1")}.
      *
-     * <p>Caution: the kernel's {@code net.core.wmem_max} limits it without a word.
+     * <p>Caution: the kernel silently caps the buffer at {@code net.core.wmem_max}.
      *
-     * @throws IllegalArgumentException if more than 2147483647 bytes
+     * @throws IllegalArgumentException if the size exceeds 2147483647 bytes
      */
     default S socketSendBuffer(Size size) {
         return set("socket.send.buffer.bytes", ValueTexts.size("socketSendBuffer", size, 1));
     }
 
     /**
-     * The receive buffer of sockets. Writes {@code socket.receive.buffer.bytes} in bytes; Kafka's default is 100 KiB. The
-     * operating system's own is {@code set("socket.receive.buffer.bytes", "-1")}.
+     * Sets the size of each socket's receive buffer. Writes {@code socket.receive.buffer.bytes}. Kafka's default is 100
+     * KiB. To use the operating system's default, call {@code set("socket.receive.buffer.bytes", "-1")}.
      *
-     * <p>Caution: the kernel's {@code net.core.rmem_max} limits it without a word.
+     * <p>Caution: the kernel silently caps the buffer at {@code net.core.rmem_max}.
      *
-     * @throws IllegalArgumentException if more than 2147483647 bytes
+     * @throws IllegalArgumentException if the size exceeds 2147483647 bytes
      */
     default S socketReceiveBuffer(Size size) {
         return set("socket.receive.buffer.bytes", ValueTexts.size("socketReceiveBuffer", size, 1));
     }
 
     /**
-     * The most that a consumer gets with one request. Writes {@code fetch.max.bytes} in bytes; Kafka's default is 55 MiB.
-     * A first batch that is larger is sent nevertheless.
+     * Limits how much data a consumer receives per request. If the first batch exceeds the limit, the broker still
+     * sends that batch. Writes {@code fetch.max.bytes}. Kafka's default is 55 MiB.
      *
-     * @throws IllegalArgumentException if less than 1024 or more than 2147483647 bytes
+     * @throws IllegalArgumentException if the size is not between 1024 and 2147483647 bytes
      */
     default S fetchMaxBytes(Size size) {
         return set("fetch.max.bytes", ValueTexts.size("fetchMaxBytes", size, 1024));
     }
 
     /**
-     * How long a connection may be without a request before it is closed. Writes {@code connections.max.idle.ms}; Kafka's
-     * default is 10 minutes.
+     * Sets how long a connection may be idle before the broker closes it. Writes {@code connections.max.idle.ms}.
+     * Kafka's default is 10 minutes.
      *
-     * <p>Caution: a load balancer or firewall that forgets connections sooner makes clients wait for a timeout. Stay below it.
+     * <p>Caution: keep this time below the idle timeout of your load balancers and firewalls. If they drop a connection
+     * first, the client waits until its request times out.
      *
-     * @throws IllegalArgumentException if not a number of whole milliseconds from 1 to 100 years
+     * @throws IllegalArgumentException unless the duration is between 1 ms and 100 years, in whole milliseconds
      */
     default S connectionsMaxIdle(Duration idle) {
         String key = "connections.max.idle.ms";
@@ -68,45 +71,47 @@ public interface NetworkSettings<S extends Settings<S>> extends Settings<S> {
     }
 
     /**
-     * How many connections a broker has at a time. Writes {@code max.connections}; Kafka's default is no limit.
+     * Limits the number of open connections per broker. Writes {@code max.connections}. Kafka's default is no limit.
      *
-     * <p>Caution: beyond it, connections wait, except for those between brokers: to let these in, one of the clients' is closed.
+     * <p>Caution: at the limit, new client connections have to wait. To accept a connection from another broker, the
+     * broker closes a client's connection.
      *
-     * @throws IllegalArgumentException if less than 1
+     * @throws IllegalArgumentException if the number is less than 1
      */
     default S maxConnections(int connections) {
         return set("max.connections", ValueTexts.whole("maxConnections", connections, 1));
     }
 
     /**
-     * How many connections a broker has with one IP address. Writes {@code max.connections.per.ip}; Kafka's default is no
-     * limit.
+     * Limits the number of connections that a broker accepts from one IP address. Writes
+     * {@code max.connections.per.ip}. Kafka's default is no limit.
      *
-     * <p>Caution: clients behind one NAT gateway or node share an address, and so do probes of a load balancer.
+     * <p>Caution: clients behind the same NAT gateway or node share one address, and so do a load balancer's health
+     * checks.
      *
-     * @throws IllegalArgumentException if less than 1
+     * @throws IllegalArgumentException if the number is less than 1
      */
     default S maxConnectionsPerIp(int connections) {
         return set("max.connections.per.ip", ValueTexts.whole("maxConnectionsPerIp", connections, 1));
     }
 
     /**
-     * How many connections a second a broker takes. Writes {@code max.connection.creation.rate}; Kafka's default is no
-     * limit.
+     * Limits the number of new connections that a broker accepts per second. Writes
+     * {@code max.connection.creation.rate}. Kafka's default is no limit.
      *
-     * @throws IllegalArgumentException if less than 1
+     * @throws IllegalArgumentException if the number is less than 1
      */
     default S maxConnectionCreationRate(int perSecond) {
         return set("max.connection.creation.rate", ValueTexts.whole("maxConnectionCreationRate", perSecond, 1));
     }
 
     /**
-     * How many requests may wait for {@link ThreadSettings#numIoThreads} before no more are read. Writes
-     * {@code queued.max.requests}; Kafka's default is 500.
+     * Limits the number of requests that wait for an {@linkplain ThreadSettings#numIoThreads I/O thread}. When the
+     * queue is full, the broker stops reading requests. Writes {@code queued.max.requests}. Kafka's default is 500.
      *
-     * <p>Caution: those that wait are in the heap, each of up to {@link #socketRequestMaxBytes}.
+     * <p>Caution: queued requests use heap, and each can be as large as {@link #socketRequestMaxBytes}.
      *
-     * @throws IllegalArgumentException if not from 1 to 999,999
+     * @throws IllegalArgumentException if the number is not between 1 and 999999
      */
     default S queuedMaxRequests(int requests) {
         return set("queued.max.requests", ValueTexts.whole("queuedMaxRequests", requests, 1, 999_999));

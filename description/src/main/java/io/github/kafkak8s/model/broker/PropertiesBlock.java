@@ -39,7 +39,7 @@ final class PropertiesBlock {
         }
         if (block.settings.isEmpty()) {
             throw new IllegalArgumentException(
-                    "config.properties: the text sets nothing; write key=value in each line");
+                    "config.properties: the text contains no settings; write one key=value per line");
         }
         return block.settings;
     }
@@ -54,15 +54,14 @@ final class PropertiesBlock {
         String key = (String) entry.getKey();
         String value = ((String) entry.getValue()).strip();
         refuseIf(key.isEmpty(), line, "\"" + text.strip() + "\" has no key; write key=value");
-        refuseIf(
-                hasControl(key), line, "the key has a line break or another control character; write letters and dots");
+        refuseIf(hasControl(key), line, "the key has a line break or another control character; use letters and dots");
         refuseIf(value.isEmpty(), line, key + " has no value; write " + key + "=value, or leave the line out");
         refuseIf(
                 hasControl(value),
                 line,
                 key + " has a line break or another control character in its value; write one line");
         Integer before = lines.put(key, line);
-        refuseIf(before != null, line, key + " is in line " + before + ", too; keep one of them");
+        refuseIf(before != null, line, key + " is already set in line " + before + "; remove one of the two lines");
         settings.put(key, value);
     }
 

@@ -5,59 +5,67 @@ import java.math.BigDecimal;
 import java.time.Duration;
 
 /**
- * Which replica leads, and how the others follow.
+ * These settings control which replica leads a partition, and how followers replicate from the leader.
  *
  * @param <S> the type that has these settings
  */
 public interface ReplicaSettings<S extends Settings<S>> extends Settings<S> {
     /**
-     * Whether a replica that is out of sync may lead when no other is left. Writes
-     * {@code unclean.leader.election.enable}; topics override it with the same key. Kafka's default is {@code false}.
+     * Sets whether an out-of-sync replica may become the leader when no in-sync replica is available. Writes
+     * {@code unclean.leader.election.enable}, which a topic can override. Kafka's default is {@code false}.
      *
-     * <p>Caution: with {@code true}, records that were acknowledged are lost; with {@code false}, the partition is offline
-     * until a replica that was in sync is back.
+     * <p>Caution: with {@code true}, such an election loses acknowledged records. With {@code false}, the partition
+     * stays offline until an in-sync replica is available again.
      */
     default S uncleanLeaderElection(boolean enable) {
         return set("unclean.leader.election.enable", Boolean.toString(enable));
     }
 
     /**
-     * Whether partitions go back to their preferred leaders by themselves. Writes {@code auto.leader.rebalance.enable};
-     * Kafka's default is {@code true}.
+     * Sets whether Kafka automatically moves leadership back to each partition's preferred leader. Writes
+     * {@code auto.leader.rebalance.enable}. Kafka's default is {@code true}.
      *
-     * <p>Caution: without it, a broker that was restarted leads nothing until somebody runs {@code kafka-leader-election.sh}.
+     * <p>Caution: with {@code false}, a restarted broker leads no partitions until you run
+     * {@code kafka-leader-election.sh}.
      */
     default S autoLeaderRebalance(boolean enable) {
         return set("auto.leader.rebalance.enable", Boolean.toString(enable));
     }
 
     /**
-     * The share of a broker's partitions that may be led by others before they go back to it: {@code 0.1} is 10 %. Writes
-     * {@code leader.imbalance.per.broker.percentage} in percent; Kafka's default is 0.1.
+     * Sets the fraction of a broker's preferred partitions that other brokers may lead before Kafka moves leadership
+     * back. For example, {@code 0.1} means 10%. Writes {@code leader.imbalance.per.broker.percentage} as a percentage.
+     * Kafka's default is 10%.
      *
-     * <p>Caution: only Kafka 3.9 with ZooKeeper uses it; with KRaft, every partition goes back.
+     * <p>Caution: this setting applies only to Kafka 3.9 with ZooKeeper. KRaft moves the leadership of every partition
+     * back, so {@code generate} refuses the setting with KRaft.
      *
-     * @throws IllegalArgumentException if not from 0 to 1, or not a whole number of percent; a rule refuses it with KRaft
+     * @throws IllegalArgumentException unless the ratio is between 0 and 1, in steps of 0.01
      */
     default S leaderImbalanceRatio(double ratio) {
         String key = "leader.imbalance.per.broker.percentage";
         if (!(ratio >= 0 && ratio <= 1)) {
-            return set(key, ValueTexts.refused("leaderImbalanceRatio", ratio, "not from 0 to 1; 10 percent is 0.1"));
+            return set(
+                    key,
+                    ValueTexts.refused(
+                            "leaderImbalanceRatio", ratio, "not between 0 and 1; for 10 percent, write 0.1"));
         }
         BigDecimal percent = BigDecimal.valueOf(ratio).movePointRight(2);
         return set(
                 key,
                 percent.stripTrailingZeros().scale() > 0
                         ? ValueTexts.refused(
-                                "leaderImbalanceRatio", ratio, "not a whole number of percent, the unit of " + key)
+                                "leaderImbalanceRatio",
+                                ratio,
+                                "not a multiple of 0.01; " + key + " is a whole percentage")
                         : Integer.toString(percent.intValue()));
     }
 
     /**
-     * How often partitions go back to their preferred leaders. Writes {@code leader.imbalance.check.interval.seconds};
-     * Kafka's default is 5 minutes.
+     * Sets how often Kafka checks whether to move leadership back to the preferred leaders. Writes
+     * {@code leader.imbalance.check.interval.seconds}. Kafka's default is 5 minutes.
      *
-     * @throws IllegalArgumentException if not a number of whole seconds from 1 to 100 years
+     * @throws IllegalArgumentException unless the duration is between 1 second and 100 years, in whole seconds
      */
     default S leaderImbalanceCheckInterval(Duration interval) {
         String key = "leader.imbalance.check.interval.seconds";
@@ -65,32 +73,34 @@ public interface ReplicaSettings<S extends Settings<S>> extends Settings<S> {
     }
 
     /**
-     * Lets consumers read from a replica in their own zone, which saves traffic between zones. Writes
-     * {@code replica.selector.class}, Kafka's {@code RackAwareReplicaSelector}.
+     * Lets consumers read from a replica in their own zone, which reduces traffic between zones. Sets
+     * {@code replica.selector.class} to Kafka's {@code RackAwareReplicaSelector}.
      *
-     * <p>Caution: without effect for brokers without {@code broker.rack}, and for consumers without {@code client.rack}.
+     * <p>Caution: this option works only if the brokers set {@code broker.rack} and the consumers set
+     * {@code client.rack}.
      */
     default S fetchFromClosestReplica() {
         return set("replica.selector.class", "org.apache.kafka.common.replica.RackAwareReplicaSelector");
     }
 
     /**
-     * How much of each partition a follower asks for at a time. Writes {@code replica.fetch.max.bytes} in bytes; Kafka's
-     * default is 1 MiB. A batch that is larger is sent nevertheless.
+     * Limits how much data a follower fetches per partition in one request. A batch that exceeds the limit is still
+     * sent. Writes {@code replica.fetch.max.bytes}. Kafka's default is 1 MiB.
      *
-     * @throws IllegalArgumentException if more than 2147483647 bytes
+     * @throws IllegalArgumentException if the size exceeds 2147483647 bytes
      */
     default S replicaFetchMaxBytes(Size size) {
         return set("replica.fetch.max.bytes", ValueTexts.size("replicaFetchMaxBytes", size, 1));
     }
 
     /**
-     * How long a follower may lag before it is no longer in sync. Writes {@code replica.lag.time.max.ms}; Kafka's default is
-     * 30 seconds.
+     * Sets how long a follower may lag before it counts as out of sync. Writes {@code replica.lag.time.max.ms}. Kafka's
+     * default is 30 seconds.
      *
-     * <p>Caution: a broker does not start with less than its {@code replica.fetch.wait.max.ms}, 500 by default.
+     * <p>Caution: a broker does not start if this time is shorter than {@code replica.fetch.wait.max.ms}, which is 500
+     * ms by default.
      *
-     * @throws IllegalArgumentException if not a number of whole milliseconds from 1 to 100 years
+     * @throws IllegalArgumentException unless the duration is between 1 ms and 100 years, in whole milliseconds
      */
     default S replicaLagTimeMax(Duration lag) {
         String key = "replica.lag.time.max.ms";
@@ -98,12 +108,12 @@ public interface ReplicaSettings<S extends Settings<S>> extends Settings<S> {
     }
 
     /**
-     * The receive buffer of the sockets of followers. Writes {@code replica.socket.receive.buffer.bytes} in bytes; Kafka's
-     * default is 64 KiB.
+     * Sets the size of the socket receive buffer that followers use for replication. Writes
+     * {@code replica.socket.receive.buffer.bytes}. Kafka's default is 64 KiB.
      *
-     * <p>Caution: the kernel's {@code net.core.rmem_max} limits it without a word.
+     * <p>Caution: the kernel silently caps the buffer at {@code net.core.rmem_max}.
      *
-     * @throws IllegalArgumentException if more than 2147483647 bytes
+     * @throws IllegalArgumentException if the size exceeds 2147483647 bytes
      */
     default S replicaSocketReceiveBuffer(Size size) {
         return set("replica.socket.receive.buffer.bytes", ValueTexts.size("replicaSocketReceiveBuffer", size, 1));

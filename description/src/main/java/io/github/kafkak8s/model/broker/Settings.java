@@ -3,29 +3,29 @@ package io.github.kafkak8s.model.broker;
 import java.util.Map;
 
 /**
- * Settings by key of Kafka.
+ * Kafka settings, by key.
  *
- * @param <S> the type that has them
+ * @param <S> the type that has these settings
  */
 public interface Settings<S extends Settings<S>> {
     /**
-     * Sets any key of this Kafka version. A value is one line of printable text; it is escaped where
-     * {@code server.properties} needs it.
+     * Sets any broker setting of the cluster's Kafka version. The value must be one line of printable text. It is
+     * escaped automatically for {@code server.properties}.
      *
-     * @throws IllegalArgumentException if the value has a line break or another control character
+     * @throws IllegalArgumentException if the value contains a line break or another control character
      */
     S set(String key, String value);
 
     /**
-     * Sets each key of a text in the format of {@link java.util.Properties}, with its comments, escapes and continued
-     * lines, as if by {@link #set}: {@code properties("num.partitions=32\nnum.io.threads=16")}. White space around a value
-     * is dropped, as Kafka does.
+     * Sets several broker settings from text in the {@link java.util.Properties} format, for example
+     * {@code properties("num.partitions=32\nnum.io.threads=16")}. The text may contain comments, escapes and
+     * continuation lines. Each setting is passed to {@link #set}, without the white space around its value.
      *
-     * <p>Caution: the keys are those of brokers. Kafka ignores those of topics, such as {@code retention.ms}, so a rule
-     * refuses them and names the broker's key.
+     * <p>Caution: use broker settings only. Brokers ignore topic settings such as {@code retention.ms}, so
+     * {@code generate} refuses them and suggests the matching broker setting.
      *
-     * @throws IllegalArgumentException if the text sets nothing, sets a key twice or without a value, or has a control
-     *     character or a broken escape, with the line
+     * @throws IllegalArgumentException if the text contains no setting, a duplicate key, a key without a value, a
+     *     control character or an invalid escape. The message includes the line number
      */
     default S properties(String text) {
         Settings<S> settings = this;

@@ -2,11 +2,11 @@ package io.github.kafkak8s.model.broker;
 
 import io.github.kafkak8s.records.Spelling;
 
-/** Which time a record bears, as {@code log.message.timestamp.type} spells it. */
+/** The values of {@code log.message.timestamp.type}, which determines the timestamp of a record. */
 public enum TimestampType {
-    /** The producer's. Kafka's default. */
+    /** A record keeps the timestamp that the producer set. This is Kafka's default. */
     CREATE_TIME,
-    /** The broker's, when it appends the record. */
+    /** A record gets the time at which the broker appends it to the log. */
     LOG_APPEND_TIME;
 
     @Override

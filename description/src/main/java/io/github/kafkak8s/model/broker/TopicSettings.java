@@ -3,88 +3,100 @@ package io.github.kafkak8s.model.broker;
 import io.github.kafkak8s.model.unit.Size;
 
 /**
- * Defaults for topics without settings of their own, and who may create and delete topics.
+ * These settings are the defaults for topics that do not override them. They also control whether clients can create
+ * and delete topics.
  *
  * @param <S> the type that has these settings
  */
 public interface TopicSettings<S extends Settings<S>> extends Settings<S> {
-    /** Whether a client that names an unknown topic creates it. Writes {@code auto.create.topics.enable}; Kafka's default is {@code true}. */
+    /**
+     * Sets whether Kafka creates a topic automatically when a client uses a topic that does not exist. Writes
+     * {@code auto.create.topics.enable}. Kafka's default is {@code true}.
+     */
     default S autoCreateTopics(boolean enable) {
         return set("auto.create.topics.enable", Boolean.toString(enable));
     }
 
     /**
-     * Whether topics can be deleted. Writes {@code delete.topic.enable}; Kafka's default is {@code true}.
+     * Sets whether topics can be deleted. Writes {@code delete.topic.enable}. Kafka's default is {@code true}.
      *
-     * <p>Caution: with {@code false}, clients get an error, and so do tools that tidy up after tests.
+     * <p>Caution: with {@code false}, every attempt to delete a topic fails, including those of tools that clean up
+     * after tests.
      */
     default S topicDeletion(boolean enable) {
         return set("delete.topic.enable", Boolean.toString(enable));
     }
 
     /**
-     * Partitions of topics that are created without a number. Writes {@code num.partitions}; Kafka's default is 1.
+     * Sets the default number of partitions for new topics. Writes {@code num.partitions}. Kafka's default is 1.
      *
-     * @throws IllegalArgumentException if less than 1
+     * @throws IllegalArgumentException if the number is less than 1
      */
     default S numPartitions(int partitions) {
         return set("num.partitions", ValueTexts.whole("numPartitions", partitions, 1));
     }
 
     /**
-     * Copies of each record of topics that are created without a number. Writes {@code default.replication.factor}.
-     * Default: 3, or the number of brokers if less.
+     * Sets the default replication factor for new topics. Writes {@code default.replication.factor}. Default: 3, or the
+     * number of brokers if there are fewer.
      *
-     * @throws IllegalArgumentException if not from 1 to 32767; a rule refuses more than there are brokers
+     * @param copies the replication factor, which must not exceed the number of brokers
+     * @throws IllegalArgumentException if the number is not between 1 and 32767
      */
     default S defaultReplicationFactor(int copies) {
         return set("default.replication.factor", ValueTexts.copies("defaultReplicationFactor", copies));
     }
 
     /**
-     * Copies that must be written before {@code acks=all} is answered. Writes {@code min.insync.replicas}. Default: one
-     * less than the default replication factor when that is at least 3, else 1.
+     * Sets the minimum number of in-sync replicas that a write with {@code acks=all} requires. Writes
+     * {@code min.insync.replicas}. The default is the default replication factor minus 1, but at least 1.
      *
-     * <p>Caution: from Kafka 4.1 a new KRaft cluster takes this value into its metadata when it first starts (eligible
-     * leader replicas, KIP-966), and a later change here has no effect. Change it on the running cluster, too:
-     * {@code kafka-configs.sh --alter --entity-type brokers --entity-default --add-config min.insync.replicas=2}.
+     * <p>Caution: with Kafka 4.1 or newer, a new KRaft cluster stores this value in its metadata at the first start
+     * (eligible leader replicas, KIP-966). After that, changing this option alone has no effect. Also change the value
+     * on the running cluster, for example with {@code kafka-configs.sh --alter --entity-type brokers --entity-default
+     * --add-config min.insync.replicas=2}.
      *
-     * @throws IllegalArgumentException if less than 1; a rule refuses what leaves no copy to lose
+     * @param copies must be less than the replication factor, so that writes continue while one broker is down. If the
+     *     factor is 1, use 1
+     * @throws IllegalArgumentException if the number is not between 1 and 32767
      */
     default S minInsyncReplicas(int copies) {
         return set("min.insync.replicas", ValueTexts.copies("minInsyncReplicas", copies));
     }
 
     /**
-     * How records are compressed on disk. Writes {@code compression.type}; topics override it with the same key. Kafka's default is
-     * {@link Compression#PRODUCER}.
+     * Sets how records are compressed on disk. Writes {@code compression.type}, which a topic can override. Kafka's
+     * default is {@link Compression#PRODUCER}.
      *
-     * <p>Caution: with anything but {@link Compression#PRODUCER}, brokers compress again what producers compressed another
-     * way, which costs CPU.
+     * <p>Caution: with any value other than {@link Compression#PRODUCER}, brokers recompress records that arrive in a
+     * different format, which costs CPU.
      */
     default S compression(Compression compression) {
         return set("compression.type", ValueTexts.word("compression", compression));
     }
 
     /**
-     * The largest batch of records, compressed, that brokers take. Writes {@code message.max.bytes} in bytes; topics
-     * override it with {@code max.message.bytes}. Kafka's default is 1 MiB and 12 bytes.
+     * Sets the size of the largest record batch that brokers accept, after compression. Writes
+     * {@code message.max.bytes}, which a topic can override with {@code max.message.bytes}. Kafka's default is 1 MiB
+     * plus 12 bytes.
      *
-     * <p>Caution: producers have a limit of their own, {@code max.request.size}, and {@link NetworkSettings#socketRequestMaxBytes}
-     * must not be smaller.
+     * <p>Caution: this size must not exceed {@link NetworkSettings#socketRequestMaxBytes}. Producers also have their
+     * own limit, {@code max.request.size}.
      *
-     * @throws IllegalArgumentException if less than 1 KiB, with which Kafka's own records are too large, or more than
-     *     2147483647 bytes
+     * @throws IllegalArgumentException if the size is not between 1 KiB and 2147483647 bytes. Kafka's own records need
+     *     at least 1 KiB
      */
     default S messageMaxBytes(Size size) {
         return set("message.max.bytes", ValueTexts.size("messageMaxBytes", size, 1024));
     }
 
     /**
-     * Whether records bear the producer's time or the broker's. Writes {@code log.message.timestamp.type}; topics override
-     * it with {@code message.timestamp.type}. Kafka's default is {@link TimestampType#CREATE_TIME}.
+     * Sets whether a record's timestamp comes from the producer or from the broker. Writes
+     * {@code log.message.timestamp.type}, which a topic can override with {@code message.timestamp.type}. Kafka's
+     * default is {@link TimestampType#CREATE_TIME}.
      *
-     * <p>Caution: retention goes by this time. A producer whose clock is years behind loses its records at once.
+     * <p>Caution: retention is based on this timestamp. With the default, Kafka immediately deletes the records of a
+     * producer whose clock is years behind.
      */
     default S messageTimestampType(TimestampType type) {
         return set("log.message.timestamp.type", ValueTexts.word("messageTimestampType", type));

@@ -48,7 +48,7 @@ final class ValueTexts {
             return refused(
                     method,
                     size,
-                    "more than " + Integer.MAX_VALUE + " bytes, the most of a Kafka INT; use at most 2047Mi");
+                    "more than " + Integer.MAX_VALUE + " bytes, the maximum for this setting; use at most 2047Mi");
         }
         return longSize(method, size, least);
     }
@@ -76,7 +76,7 @@ final class ValueTexts {
         String units = unit == ChronoUnit.MILLIS ? "milliseconds" : unit.name().toLowerCase(Locale.ROOT);
         Duration shortest = unit.getDuration().multipliedBy(least);
         if (notNull(method, time).compareTo(shortest) < 0) {
-            return refused(method, time, "less than " + shortest + ", the least of " + key);
+            return refused(method, time, "less than " + shortest + ", the minimum for " + key);
         }
         if (time.compareTo(LONGEST) > 0) {
             return refused(method, time, "more than 100 years");
@@ -86,7 +86,7 @@ final class ValueTexts {
             return refused(method, time, "not a whole number of " + units + ", the unit of " + key);
         }
         if (number > most) {
-            return refused(method, time, "more than " + most + " " + units + ", the most of " + key);
+            return refused(method, time, "more than " + most + " " + units + ", the maximum for " + key);
         }
         return Long.toString(number);
     }

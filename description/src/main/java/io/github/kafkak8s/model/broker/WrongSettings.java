@@ -3,7 +3,10 @@ package io.github.kafkak8s.model.broker;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** What typed settings refuse: thrown where it is written, unless somebody wants to hear of all of it at once. */
+/**
+ * Collects the errors of typed broker settings, so that {@code generate} can report them all at once. Outside of
+ * {@link #collect}, a typed method throws its exception immediately.
+ */
 public final class WrongSettings {
     /** No value that anybody sets. */
     private static final String LEFT_OUT = "\u0000left out";
@@ -13,9 +16,9 @@ public final class WrongSettings {
     private WrongSettings() {}
 
     /**
-     * Runs code in which a typed setting with a wrong value is left out.
+     * Runs code, and skips typed settings with invalid values instead of throwing an exception.
      *
-     * @param wrong gets what would have been thrown, each with the stack of its setting
+     * @param wrong receives the exception of each invalid setting, with the stack trace of that call
      */
     public static <T> T collect(List<IllegalArgumentException> wrong, Supplier<T> code) {
         HEARD.set(wrong);

@@ -1,4 +1,6 @@
-/** Typed broker settings, in groups; {@link io.github.kafkak8s.model.broker.BrokerConfig} has them all. */
+/**
+ * Typed broker settings, grouped by subject. {@link io.github.kafkak8s.model.broker.BrokerConfig} combines all groups.
+ */
 @CheckReturnValue
 package io.github.kafkak8s.model.broker;
 

@@ -5,10 +5,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * An amount of CPU time, written as a Kubernetes quantity such as {@code 2} or {@code 500m}.
+ * A {@code Cpu} is an amount of CPU. It appears in the manifests as a Kubernetes quantity, such as {@code 2} or
+ * {@code 500m}.
  *
  * @param millis thousandths of a core, at least 1
- * @see <a href="https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/#meaning-of-cpu">Kubernetes:
+ * @see
+ *     <a href="https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/#meaning-of-cpu">Kubernetes:
  *     Meaning of CPU</a>
  */
 public record Cpu(long millis) implements Comparable<Cpu> {
@@ -22,33 +24,34 @@ public record Cpu(long millis) implements Comparable<Cpu> {
         }
     }
 
-    /** Whole cores. */
+    /** Returns the given number of whole cores. */
     public static Cpu cores(int cores) {
         return new Cpu(cores * 1000L);
     }
 
-    /** Thousandths of a core: {@code Cpu.millis(500)} is half a core. */
+    /** Returns the given number of millicores. For example, {@code Cpu.millis(500)} is half a core. */
     public static Cpu millis(long millis) {
         return new Cpu(millis);
     }
 
     /**
-     * Reads a Kubernetes quantity: cores such as {@code 2} or {@code 0.5}, or thousandths with {@code m}.
+     * Parses a Kubernetes quantity, either in cores, such as {@code 2} or {@code 0.5}, or in millicores, such as
+     * {@code 500m}.
      *
-     * @throws IllegalArgumentException if the text is not such a quantity, with the text and the right form
+     * @throws IllegalArgumentException if the text is not a valid quantity
      */
     public static Cpu of(String quantity) {
         Matcher matcher = QUANTITY.matcher(quantity);
         if (!matcher.matches()) {
             throw new IllegalArgumentException("cpu: \"" + quantity
-                    + "\" is not a valid amount of CPU; write cores or thousandths, e.g. \"2\" or \"500m\"");
+                    + "\" is not a valid amount of CPU; write cores or millicores, e.g. \"2\" or \"500m\"");
         }
         return matcher.group(1) == null
                 ? new Cpu(new BigDecimal(matcher.group(2)).movePointRight(3).longValueExact())
                 : new Cpu(Long.parseLong(matcher.group(1)));
     }
 
-    /** This amount {@code factor} times. */
+    /** Returns this amount of CPU multiplied by {@code factor}. */
     public Cpu times(int factor) {
         return new Cpu(Math.multiplyExact(millis, (long) factor));
     }
@@ -58,7 +61,7 @@ public record Cpu(long millis) implements Comparable<Cpu> {
         return Long.compare(millis, other.millis);
     }
 
-    /** The Kubernetes quantity: {@code 2} for whole cores, else {@code 1500m}. */
+    /** Returns the Kubernetes quantity, such as {@code 2} for whole cores, or {@code 1500m} otherwise. */
     @Override
     public String toString() {
         return millis % 1000 == 0 ? Long.toString(millis / 1000) : millis + "m";

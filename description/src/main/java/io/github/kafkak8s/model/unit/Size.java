@@ -9,13 +9,15 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * An amount of memory or disk, written as a Kubernetes quantity such as {@code 250Gi}.
+ * A {@code Size} is an amount of memory or disk space. It appears in the manifests as a Kubernetes quantity, such as
+ * {@code 250Gi}.
  *
- * <p>Caution: {@code G} is 10<sup>9</sup> bytes, {@code Gi} is 2<sup>30</sup>, 7 % more; {@code m} would be thousandths of
- * a byte and is refused.
+ * <p>Caution: {@code G} means 10<sup>9</sup> bytes, and {@code Gi} means 2<sup>30</sup> bytes, which is 7% more. The
+ * unit {@code m} is not allowed, because it means thousandths of a byte.
  *
- * @param bytes at least 1
- * @see <a href="https://kubernetes.io/docs/reference/kubernetes-api/common-definitions/quantity/">Kubernetes: Quantity</a>
+ * @param bytes the number of bytes, at least 1
+ * @see <a href="https://kubernetes.io/docs/reference/kubernetes-api/common-definitions/quantity/">Kubernetes:
+ *     Quantity</a>
  */
 public record Size(long bytes) implements Comparable<Size> {
     private static final Pattern QUANTITY =
@@ -29,26 +31,26 @@ public record Size(long bytes) implements Comparable<Size> {
         }
     }
 
-    /** {@code mebibytes} × 2<sup>20</sup> bytes, written as {@code Mi}. */
+    /** Returns a size in mebibytes ({@code Mi}). One mebibyte is 2<sup>20</sup> bytes. */
     public static Size mebibytes(long mebibytes) {
         return times(BigDecimal.valueOf(mebibytes), "Mi");
     }
 
-    /** {@code gibibytes} × 2<sup>30</sup> bytes, written as {@code Gi}. */
+    /** Returns a size in gibibytes ({@code Gi}). One gibibyte is 2<sup>30</sup> bytes. */
     public static Size gibibytes(long gibibytes) {
         return times(BigDecimal.valueOf(gibibytes), "Gi");
     }
 
-    /** {@code tebibytes} × 2<sup>40</sup> bytes, written as {@code Ti}. */
+    /** Returns a size in tebibytes ({@code Ti}). One tebibyte is 2<sup>40</sup> bytes. */
     public static Size tebibytes(long tebibytes) {
         return times(BigDecimal.valueOf(tebibytes), "Ti");
     }
 
     /**
-     * Reads a Kubernetes quantity: a number and one of {@code Ki Mi Gi Ti Pi k M G T P}, or no unit for bytes. A part of a byte
-     * counts as one, as in Kubernetes.
+     * Parses a Kubernetes quantity, such as {@code 250Gi}. The unit is one of {@code Ki Mi Gi Ti Pi k M G T P}, and a
+     * number without a unit means bytes. Fractions of a byte are rounded up, as in Kubernetes.
      *
-     * @throws IllegalArgumentException if the text is not such a quantity, with the text and the nearest right form
+     * @throws IllegalArgumentException if the text is not a valid quantity
      */
     public static Size of(String quantity) {
         Matcher matcher = QUANTITY.matcher(quantity);
@@ -60,17 +62,17 @@ public record Size(long bytes) implements Comparable<Size> {
         return times(new BigDecimal(matcher.group(1)), matcher.group(2) == null ? "" : matcher.group(2));
     }
 
-    /** Half of this, rounded down to whole mebibytes, at least one mebibyte. */
+    /** Returns half of this size, rounded down to whole mebibytes, but at least 1 MiB. */
     public Size half() {
         return mebibytes(Math.max(1, bytes / 2 / UNITS.get("Mi")));
     }
 
-    /** The whole mebibytes in this size, rounded down: the unit of {@code -Xmx…m}. */
+    /** Returns this size in mebibytes, rounded down, as {@code -Xmx…m} needs it. */
     public long toMebibytes() {
         return bytes / UNITS.get("Mi");
     }
 
-    /** This size {@code factor} times. */
+    /** Returns this size multiplied by {@code factor}. */
     public Size times(int factor) {
         return new Size(Math.multiplyExact(bytes, (long) factor));
     }
@@ -80,7 +82,7 @@ public record Size(long bytes) implements Comparable<Size> {
         return Long.compare(bytes, other.bytes);
     }
 
-    /** The shortest exact Kubernetes quantity, e.g. {@code 250Gi}, {@code 50G}, {@code 1500Mi}. */
+    /** Returns the shortest exact Kubernetes quantity, such as {@code 250Gi}, {@code 50G} or {@code 1500Mi}. */
     @Override
     public String toString() {
         String shortest = Long.toString(bytes);

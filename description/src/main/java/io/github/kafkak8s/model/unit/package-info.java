@@ -1,4 +1,4 @@
-/** Quantities with their unit in the type: memory, disk and CPU. */
+/** Types for amounts of memory, disk space and CPU. */
 @CheckReturnValue
 package io.github.kafkak8s.model.unit;
 

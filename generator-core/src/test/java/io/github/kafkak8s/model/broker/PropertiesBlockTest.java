@@ -78,19 +78,19 @@ class PropertiesBlockTest {
             delimiter = '|',
             quoteCharacter = '`',
             value = {
-                "a=1@b=2@a=3 | , line 3: a is in line 1, too; keep one of them",
-                "a=1,\\@2@@b=1@b : 2 | , line 5: b is in line 4, too; keep one of them",
+                "a=1@b=2@a=3 | , line 3: a is already set in line 1; remove one of the two lines",
+                "a=1,\\@2@@b=1@b : 2 | , line 5: b is already set in line 4; remove one of the two lines",
                 "a=1@num.partitions | , line 2: num.partitions has no value; write num.partitions=value, or leave the"
                         + " line out",
                 "a= | , line 1: a has no value; write a=value, or leave the line out",
                 "=3 | , line 1: \"=3\" has no key; write key=value",
                 "# x@a=1\\n2 | , line 2: a has a line break or another control character in its value; write one line",
                 "a=1\\t2 | , line 1: a has a line break or another control character in its value; write one line",
-                "a\\u0000b=1 | , line 1: the key has a line break or another control character; write letters and dots",
+                "a\\u0000b=1 | , line 1: the key has a line break or another control character; use letters and dots",
                 "a=\\u12 | , line 1: a \\u is not followed by four hexadecimal digits; write e.g. \\u00e4, or \\\\ for a"
                         + " backslash",
-                "`` | : the text sets nothing; write key=value in each line",
-                "@ @# only this@ | : the text sets nothing; write key=value in each line"
+                "`` | : the text contains no settings; write one key=value per line",
+                "@ @# only this@ | : the text contains no settings; write one key=value per line"
             })
     void aMistakeIsPlaced(String text, String message) {
         assertThatThrownBy(() -> settings(text.replace('@', '\n')))

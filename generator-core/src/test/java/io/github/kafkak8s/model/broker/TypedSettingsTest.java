@@ -169,15 +169,15 @@ class TypedSettingsTest {
                 "config.offsetsRetention: PT1M30S is not a whole number of minutes, the unit of offsets.retention.minutes");
         refused(
                 c -> c.offsetsRetention(Duration.ofSeconds(30)),
-                "config.offsetsRetention: PT30S is less than PT1M, the least of offsets.retention.minutes");
+                "config.offsetsRetention: PT30S is less than PT1M, the minimum for offsets.retention.minutes");
         refused(
                 c -> c.transactionMaxTimeout(Duration.ofDays(25)),
-                "config.transactionMaxTimeout: PT600H is more than 2147483647 milliseconds, the most of"
+                "config.transactionMaxTimeout: PT600H is more than 2147483647 milliseconds, the maximum for"
                         + " transaction.max.timeout.ms");
         refused(c -> c.logRoll(Duration.ofDays(36_501)), "config.logRoll: PT876024H is more than 100 years");
         refused(
                 c -> c.logSegmentBytes(Size.gibibytes(2)),
-                "config.logSegmentBytes: 2Gi is more than 2147483647 bytes, the most of a Kafka INT; use at most 2047Mi");
+                "config.logSegmentBytes: 2Gi is more than 2147483647 bytes, the maximum for this setting; use at most 2047Mi");
         refused(c -> c.fetchMaxBytes(new Size(1023)), "config.fetchMaxBytes: 1023 is less than 1024 bytes");
         refused(c -> c.numIoThreads(0), "config.numIoThreads: 0 is less than 1");
         refused(
@@ -185,17 +185,17 @@ class TypedSettingsTest {
                 "config.offsetsTopicReplicationFactor: 40000 is more than 32767");
         refused(
                 c -> c.leaderImbalanceRatio(10),
-                "config.leaderImbalanceRatio: 10.0 is not from 0 to 1; 10 percent is 0.1");
+                "config.leaderImbalanceRatio: 10.0 is not between 0 and 1; for 10 percent, write 0.1");
         refused(
                 c -> c.leaderImbalanceRatio(0.125),
-                "config.leaderImbalanceRatio: 0.125 is not a whole number of percent, the unit of"
-                        + " leader.imbalance.per.broker.percentage");
+                "config.leaderImbalanceRatio: 0.125 is not a multiple of 0.01;"
+                        + " leader.imbalance.per.broker.percentage is a whole percentage");
         refused(
                 c -> c.logCleanerDedupeBuffer(Size.mebibytes(1)),
-                "config.logCleanerDedupeBuffer: 1Mi is not more than 1Mi, which one thread needs");
+                "config.logCleanerDedupeBuffer: 1Mi is too small; each cleaner thread needs more than 1Mi");
         refused(
                 c -> c.clientQuotaCallback("com.example.Quotas "),
-                "config.clientQuotaCallback: \"com.example.Quotas \" is not a valid name of a class; write it with its"
+                "config.clientQuotaCallback: \"com.example.Quotas \" is not a valid class name; write the name with its"
                         + " package, e.g. \"com.example.Quotas\"");
     }
 
