@@ -4,32 +4,38 @@ import io.github.kafkak8s.model.KafkaVersion;
 import io.github.kafkak8s.model.listener.SecurityProtocol;
 import java.util.Optional;
 
-/** How a companion reaches its cluster. The generator derives it from the description. */
+/** {@code ClusterAccess} tells a companion how to connect to its cluster. {@code generate} derives this information from the description. */
 public interface ClusterAccess {
     /**
-     * The folder with the Secret of a companion that logs in: {@code ca.crt}, and either {@code user} and {@code password}, or {@code
-     * tls.crt} and {@code tls.key}.
+     * The folder in which the credentials of a companion are mounted, if the companion logs in. It contains {@code ca.crt}, and either
+     * {@code user} and {@code password}, or {@code tls.crt} and {@code tls.key}.
      */
     String CREDENTIALS = "/etc/kafka-credentials";
 
-    /** The folder with the {@linkplain Companion#files files} of a companion. */
+    /** The folder in which the {@linkplain Companion#files files} of a companion are mounted. */
     String FILES = "/etc/kafka-k8s/";
 
-    /** The name of the cluster. */
+    /** Returns the name of the Kafka cluster. */
     String clusterName();
 
-    /** The namespace of the cluster. */
+    /** Returns the namespace of the Kafka cluster. */
     String namespace();
 
-    /** The version of Kafka. */
+    /** Returns the Kafka version of the cluster. */
     KafkaVersion version();
 
-    /** {@code bootstrap.servers}. In the pod of a broker, only this broker. */
+    /**
+     * Returns the value for the client setting {@code bootstrap.servers}. For a companion in a broker pod, the value lists only the broker
+     * in that pod.
+     */
     String bootstrapServers();
 
     /**
-     * A command that waits until Kafka answers before it becomes a program, with the arguments of the container: most programs end without Kafka,
-     * and Kubernetes would wait longer after each start. With client certificates, it runs for a week at a time, to load renewed ones. The image needs {@code sh}, {@code nc} and {@code timeout}.
+     * Returns a container command that waits until Kafka answers, and then runs {@code program} with the container's arguments. Without
+     * this wait, most programs exit while Kafka is unavailable, and Kubernetes restarts them with growing delays.
+     *
+     * <p>If the companion logs in with a client certificate, the program restarts once a week to load the renewed certificate. The image
+     * must contain {@code sh}, {@code nc} and {@code timeout}.
      */
     default String[] awaitKafka(String program) {
         // Programs read their certificates once, and cert-manager renews them a month before they end.
@@ -45,24 +51,24 @@ public interface ClusterAccess {
         };
     }
 
-    /** {@code security.protocol}. */
+    /** Returns the value for the client setting {@code security.protocol}. */
     SecurityProtocol protocol();
 
-    /** The user with which the companion logs in, if it has a password. */
+    /** Returns the companion's user name. Empty if the companion does not log in with a password. */
     Optional<String> user();
 
-    /** The Secret that is mounted at {@link #CREDENTIALS}. Absent if the companion does not log in. */
+    /** Returns the name of the Secret that is mounted at {@link #CREDENTIALS}. Empty if the companion does not log in. */
     Optional<String> secret();
 
-    /** Whether there are ACLs, so that a client without a user has no rights. */
+    /** Returns whether the cluster enforces ACLs. If it does, a client that does not log in has no permissions. */
     boolean hasAcls();
 
-    /** Where ZooKeeper is: hosts with ports, and a path if there is one. Absent in KRaft mode. */
+    /** Returns the ZooKeeper connection string: hosts and ports, followed by the chroot path if there is one. Empty in KRaft mode. */
     Optional<String> zooKeeper();
 
-    /** Whether connections to ZooKeeper have TLS. */
+    /** Returns whether connections to ZooKeeper use TLS. */
     boolean isZooKeeperEncrypted();
 
-    /** The port of the metrics of a broker, for companions in its pod. Absent without {@code metrics}. */
+    /** Returns the broker's metrics port, for companions that run in a broker pod. Empty if the cluster exports no metrics. */
     Optional<Integer> metricsPort();
 }

@@ -16,14 +16,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The web page of CMAK, formerly Kafka Manager, for people who log in; it knows the cluster from its first start. Default: nobody may connect but
- * with {@code kubectl port-forward service/CLUSTER-cmak 9000}.
+ * CMAK, formerly Kafka Manager, is a web UI for managing Kafka. It requires a login, and your cluster is registered in it automatically. By
+ * default, you can reach CMAK only with {@code kubectl port-forward service/CLUSTER-cmak 9000}.
  *
- * <p>Caution: whoever logs in may change and delete topics. It only knows clusters with ZooKeeper, and its last release is from 2022: for others, and
- * for new ones, there is {@link KafbatUi}.
+ * <p>Caution: every user who logs in can change and delete topics. CMAK supports only clusters with ZooKeeper, and its last release is from
+ * 2022. For KRaft, and for any new cluster, use {@link KafbatUi}.
  *
  * @param settings image, resources and peers
- * @param loginSecret who may log in
+ * @param loginSecret the Secret with the user name and password for the web UI
  * @see <a href="https://github.com/yahoo/CMAK">CMAK</a>
  */
 public record Cmak(CompanionSettings settings, String loginSecret) implements Companion<Cmak> {
@@ -35,11 +35,11 @@ public record Cmak(CompanionSettings settings, String loginSecret) implements Co
     private static final String KAFKA_VERSION = "3.1.0";
 
     /**
-     * CMAK of an image that you build, since the project has none: {@code docs/images.md} shows how.
+     * Runs CMAK from an image that you build, because the CMAK project publishes none. {@code docs/images.md} shows how to build the image.
      *
-     * @param image an image with {@code bash} and CMAK in {@code /opt/cmak}
-     * @param loginSecret an existing Secret with the keys {@code username} and {@code password}, as the type {@code
-     *     kubernetes.io/basic-auth} has them
+     * @param image an image that contains {@code bash}, and CMAK in {@code /opt/cmak}
+     * @param loginSecret the name of an existing Secret with the keys {@code username} and {@code password}, such as a Secret of type
+     *     {@code kubernetes.io/basic-auth}
      */
     public static Cmak of(Image image, String loginSecret) {
         return new Cmak(CompanionSettings.of(image, Resources.of(Cpu.millis(100), Size.mebibytes(512))), loginSecret);
@@ -113,12 +113,12 @@ public record Cmak(CompanionSettings settings, String loginSecret) implements Co
     public List<String> problems(ClusterAccess cluster) {
         List<String> problems = new ArrayList<>();
         if (cluster.zooKeeper().isEmpty()) {
-            problems.add("finds brokers in ZooKeeper, and this cluster has none. Use KafbatUi.");
+            problems.add("requires ZooKeeper, but this cluster uses KRaft. Use KafbatUi.");
         } else if (cluster.isZooKeeperEncrypted()) {
             problems.add("cannot connect to ZooKeeper with TLS. Use KafbatUi.");
         }
         if (cluster.hasAcls() || cluster.protocol() != SecurityProtocol.PLAINTEXT) {
-            problems.add("gets no user of Kafka. Use KafbatUi, which does.");
+            problems.add("cannot log in to Kafka, but this cluster requires a login. Use KafbatUi.");
         }
         return problems;
     }

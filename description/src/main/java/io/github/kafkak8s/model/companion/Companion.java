@@ -12,63 +12,70 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /**
- * A program that runs with the cluster: in a Deployment of its own, or as a container beside each broker.
+ * A companion is a program that is deployed with the cluster. It runs in its own Deployment, or as a sidecar container in each broker pod.
  *
- * <p>To run a program that is not in this package, implement this interface with a record of your own: {@code docs/companions.md} has
- * an example. It must always return the same for the same cluster.
+ * <p>To run a program that kafka-k8s does not include, write a record that implements {@code Companion}. {@code docs/companions.md} has an
+ * example. For the same cluster, each method must always return the same result.
  *
- * @param <C> the companion itself, so that its methods can be chained
+ * @param <C> the companion's own type, so that calls can be chained
  */
 public interface Companion<C extends Companion<C>> {
-    /** What all companions have in common. */
+    /** Returns the companion's image, resources and peers. */
     CompanionSettings settings();
 
-    /** Replaces what all companions have in common. */
+    /** Replaces the companion's image, resources and peers. */
     C settings(CompanionSettings settings);
 
     /**
-     * The container image.
+     * Replaces the companion's container image.
      *
-     * <p>Caution: it must have the layout of the default one, and run as any user without writing to its own files.
+     * <p>Caution: the image must have the same file layout as the default image. It must be able to run as any user, with a read-only root
+     * file system.
      */
     default C image(Image image) {
         return settings(settings().image(image));
     }
 
-    /** CPU and memory of the container. */
+    /** Sets the CPU and memory of the companion's container. */
     default C resources(Resources resources) {
         return settings(settings().resources(resources));
     }
 
     /**
-     * Replaces the clients that may connect to its ports, if the network plugin enforces NetworkPolicies. {@code kubectl port-forward}
-     * always works, and a port named {@code metrics} is open to everybody.
+     * Replaces the list of clients that may connect to the companion's ports. This restriction needs a network plugin that enforces
+     * NetworkPolicies. {@code kubectl port-forward} always works, and a port named {@code metrics} is open to all clients.
      */
     default C peers(NetworkPeer... peers) {
         return settings(settings().peers(Arrays.asList(peers)));
     }
 
-    /** The name of the container, unique in the cluster. The name of its Deployment ends with it. */
+    /**
+     * Returns the name of the companion's container, which must be unique within the Kafka cluster. The name of the companion's Deployment
+     * ends with this name.
+     */
     String name();
 
     /**
-     * Whether it runs in the pod of each broker.
+     * Returns whether the companion runs as a sidecar in each broker pod, instead of in its own Deployment.
      *
-     * <p>Caution: such a pod is ready only while all its containers run, so start the program with {@link #restarting}.
+     * <p>Caution: a broker pod is ready only while all its containers run. Start the program with {@link #restarting}, so that the broker
+     * stays ready if the program exits.
      */
     default boolean isSidecar() {
         return false;
     }
 
     /**
-     * Adds command, ports and environment to the container, which already has a name, an image and resources. Its root file system is
-     * read-only. In its own pod, the program can write to {@code /tmp}. {@link #peers} decide who may connect to its ports.
+     * Adds the command, ports and environment variables to the companion's container, which already has a name, an image and resources. The
+     * root file system is read-only. A companion that runs in its own pod can write to {@code /tmp}. Use {@link #peers} to allow clients to
+     * connect to the ports.
      */
     ExtraContainer container(ExtraContainer container, ClusterAccess cluster);
 
     /**
-     * A command for containers in the pods of brokers. It starts a program with the arguments of the container, and starts it again whenever it
-     * ends. Without this command, the pod of the broker would not be ready after the end of the program. The image needs {@code sh}.
+     * Returns a container command for a companion that runs in the broker pods. The command runs {@code program} with the container's
+     * arguments, and restarts the program whenever it exits. Without this command, the broker pod becomes unready when the program exits.
+     * The image must contain {@code sh}.
      */
     static String[] restarting(String program) {
         return new String[] {"/bin/sh", "-c", """
@@ -82,32 +89,42 @@ public interface Companion<C extends Companion<C>> {
             """, program};
     }
 
-    /** Files by name, mounted in {@code /etc/kafka-k8s}. A change restarts the pods. */
+    /**
+     * Returns the companion's files, as a map from file name to content. The files are mounted in {@code /etc/kafka-k8s}. Changing a file
+     * restarts the pods that mount it.
+     */
     default SortedMap<String, String> files(ClusterAccess cluster) {
         return Collections.emptySortedMap();
     }
 
-    /** The path at which the first port answers HTTP once the program is ready. Only for a pod of its own. */
+    /**
+     * Returns the HTTP path for the readiness probe, which uses the container's first port. Applies only to a companion that runs in its
+     * own pod.
+     */
     default Optional<String> readyPath() {
         return Optional.empty();
     }
 
     /**
-     * The rights of the program in a cluster with ACLs: {@code application.describes("*")}. With rights, the program gets a user and a
-     * Secret, like {@linkplain Application applications}. Not for containers in the pods of brokers.
+     * Returns the permissions that the companion needs in a cluster with ACLs, for example {@code application.describes("*")}. A companion
+     * with permissions gets a user and a Secret, like any {@linkplain Application application}. Companions that run in the broker pods
+     * cannot have permissions.
      *
-     * @param application an application without any rights, which is the default
+     * @param application an application without permissions; by default, the method returns it unchanged
      */
     default Application access(Application application) {
         return application;
     }
 
-    /** Whether it connects to ZooKeeper from a pod of its own. */
+    /** Returns whether the companion connects to ZooKeeper from its own pod. */
     default boolean usesZooKeeper() {
         return false;
     }
 
-    /** Why it cannot run with this cluster, and what to do: a sentence for each reason. */
+    /**
+     * Returns one message for each reason why the companion cannot run with this cluster. Each message should include the fix. If the list
+     * is not empty, {@code generate} refuses the description.
+     */
     default List<String> problems(ClusterAccess cluster) {
         return List.of();
     }

@@ -7,7 +7,7 @@ import io.github.kafkak8s.records.Copy;
 import java.util.List;
 import java.util.Objects;
 
-/** What all companions have in common; set through the methods of {@link Companion}, which document each. */
+/** Holds the image, resources and peers of a {@link Companion}. Set them with the methods of {@code Companion}. */
 public record CompanionSettings(Image image, Resources resources, List<NetworkPeer> peers) {
     public CompanionSettings {
         // Here, because no rule looks for null in companions of users.
@@ -16,7 +16,7 @@ public record CompanionSettings(Image image, Resources resources, List<NetworkPe
         peers = List.copyOf(peers);
     }
 
-    /** An image with these resources, to which nobody may connect. */
+    /** Returns settings with this image and these resources, and without any peers that may connect. */
     public static CompanionSettings of(Image image, Resources resources) {
         return new CompanionSettings(image, resources, List.of());
     }
@@ -31,7 +31,7 @@ public record CompanionSettings(Image image, Resources resources, List<NetworkPe
         return Copy.with(this, CompanionSettings::resources, resources);
     }
 
-    /** Replaces who may connect. */
+    /** Replaces the list of clients that may connect. */
     public CompanionSettings peers(List<NetworkPeer> peers) {
         return Copy.with(this, CompanionSettings::peers, peers);
     }

@@ -16,14 +16,16 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * A web page with brokers, topics, records and consumer groups, for people who log in. It changes nothing in Kafka. Default: nobody may connect
- * but with {@code kubectl port-forward service/CLUSTER-kafbat-ui 8080}.
+ * Kafbat UI is a read-only web UI that shows brokers, topics, records and consumer groups. It requires a login. By default, you can reach
+ * it only with {@code kubectl port-forward service/CLUSTER-kafbat-ui 8080}.
  *
- * <p>Caution: whoever logs in may read all records. The page has no TLS, so put an Ingress or a Gateway before it, with {@link #peers}. If it
- * connects to Kafka with a certificate, restart its pod after each renewal.
+ * <p>Caution: every user who logs in can read all records. Kafbat UI does not serve TLS, so put an Ingress or a Gateway in front of it.
+ * Allow the pods of that proxy to connect with {@link #peers}.
+ *
+ * <p>If Kafbat UI logs in to Kafka with a client certificate, restart its pod after each renewal of the certificate.
  *
  * @param settings image, resources and peers
- * @param loginSecret who may log in
+ * @param loginSecret the Secret with the user name and password for the web UI
  * @see <a href="https://ui.docs.kafbat.io/">Kafbat UI</a>
  */
 public record KafbatUi(CompanionSettings settings, String loginSecret) implements Companion<KafbatUi> {
@@ -31,10 +33,10 @@ public record KafbatUi(CompanionSettings settings, String loginSecret) implement
     private static final String FILE = "kafbat-ui.yaml";
 
     /**
-     * With the project's public image.
+     * Runs Kafbat UI from its official image. Users log in with the user name and password from a Secret.
      *
-     * @param loginSecret an existing Secret with the keys {@code username} and {@code password}, as the type {@code
-     *     kubernetes.io/basic-auth} has them
+     * @param loginSecret the name of an existing Secret with the keys {@code username} and {@code password}, such as a Secret of type
+     *     {@code kubernetes.io/basic-auth}
      */
     public static KafbatUi login(String loginSecret) {
         return new KafbatUi(

@@ -17,8 +17,9 @@ import java.util.regex.PatternSyntaxException;
 import java.util.stream.Stream;
 
 /**
- * Offsets and lag of consumer groups, for Prometheus: {@code kafka_consumergroup_lag_sum} and others, on the port {@code metrics}, 9308. With
- * TLS, it logs in as a user that may see all topics and groups, and read no record.
+ * Kafka exporter provides the offsets and lag of consumer groups as Prometheus metrics, such as {@code kafka_consumergroup_lag_sum}. It
+ * serves them on port 9308, named {@code metrics}. In a cluster with TLS, the exporter logs in as a user that can describe all topics and
+ * groups, but cannot read records.
  *
  * @param settings image, resources and peers
  * @param groups regular expression for consumer groups
@@ -27,13 +28,13 @@ import java.util.stream.Stream;
  */
 public record KafkaExporter(CompanionSettings settings, String groups, String topics)
         implements Companion<KafkaExporter> {
-    /** Its name, and what the names of its pods have after that of the cluster. */
+    /** The name of this companion. It follows the cluster name in the names of the exporter's pods. */
     public static final String NAME = "kafka-exporter";
 
     private static final int PORT = 9308;
     private static final Pattern BACKTRACKING = Pattern.compile("\\(\\?(<?[=!]|>)|\\\\[1-9k]|[*+?}][+]");
 
-    /** All groups, and all topics but Kafka's own, with the project's public image. */
+    /** Runs Kafka exporter from its official image. It reports all consumer groups, and all topics except Kafka's internal topics. */
     public static KafkaExporter standard() {
         return new KafkaExporter(
                 CompanionSettings.of(
@@ -48,12 +49,18 @@ public record KafkaExporter(CompanionSettings settings, String groups, String to
         return Copy.with(this, KafkaExporter::settings, settings);
     }
 
-    /** Only consumer groups whose names match a regular expression of Go, e.g. without those of people: {@code ^(billing|shop)}. */
+    /**
+     * Reports only the consumer groups whose names match a regular expression in Go syntax, such as {@code ^(billing|shop)}. Use this
+     * option to leave out ad hoc groups, for example.
+     */
     public KafkaExporter groups(String pattern) {
         return Copy.with(this, KafkaExporter::groups, pattern);
     }
 
-    /** Only topics whose names match a regular expression of Go. Each partition makes six series, and one more for each group. */
+    /**
+     * Reports only the topics whose names match a regular expression in Go syntax. Each partition adds six time series, plus one for each
+     * consumer group.
+     */
     public KafkaExporter topics(String pattern) {
         return Copy.with(this, KafkaExporter::topics, pattern);
     }
@@ -101,7 +108,7 @@ public record KafkaExporter(CompanionSettings settings, String groups, String to
                 .filter(pattern -> !isOfGo(pattern))
                 .map(
                         pattern -> "\"" + pattern
-                                + "\" is no regular expression of Go, which has no (?=…), (?!…) and \\1. Use e.g. \"^(billing|shop)\".")
+                                + "\" is not a valid Go regular expression. Go does not support (?=…), (?!…) or \\1. Use e.g. \"^(billing|shop)\".")
                 .toList();
     }
 

@@ -14,11 +14,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * A proxy beside each broker, through which clients write and read with gRPC, port 19091, and HTTP, port 19092. Default: all pods of the
- * cluster's namespace may connect.
+ * Kafka-Pixy is a proxy that runs in each broker pod. Clients use it to produce and consume over gRPC (port 19091) or HTTP (port 19092). By
+ * default, all pods in the cluster's namespace may connect.
  *
- * <p>Caution: it knows no login, so whoever reaches it may do everything with all topics. It keeps its consumer groups in ZooKeeper, and its
- * last release is from 2022.
+ * <p>Caution: Kafka-Pixy has no authentication, so every client that reaches it has full access to all topics. It stores its consumer
+ * groups in ZooKeeper, and its last release is from 2022.
  *
  * @param settings image, resources and peers
  * @see <a href="https://github.com/mailgun/kafka-pixy">Kafka-Pixy</a>
@@ -28,7 +28,7 @@ public record KafkaPixy(CompanionSettings settings) implements Companion<KafkaPi
     private static final int GRPC = 19091;
     private static final int HTTP = 19092;
 
-    /** With the project's public image. */
+    /** Runs Kafka-Pixy from its official image. */
     public static KafkaPixy standard() {
         return new KafkaPixy(CompanionSettings.of(
                         Image.of("docker.io/mailgun/kafka-pixy:0.18.0"),
@@ -84,14 +84,16 @@ public record KafkaPixy(CompanionSettings settings) implements Companion<KafkaPi
     public List<String> problems(ClusterAccess cluster) {
         List<String> problems = new ArrayList<>();
         if (cluster.zooKeeper().isEmpty()) {
-            problems.add("keeps its consumer groups in ZooKeeper, and this cluster has none. Remove it.");
+            problems.add("requires ZooKeeper for its consumer groups, but this cluster uses KRaft. Remove KafkaPixy.");
         } else if (cluster.isZooKeeperEncrypted()) {
-            problems.add("cannot connect to ZooKeeper with TLS. Remove it, or encrypted() of the ensemble.");
+            problems.add(
+                    "cannot connect to ZooKeeper with TLS. Remove KafkaPixy, or remove mutualTls() from the ensemble.");
         }
         if (cluster.hasAcls()) {
-            problems.add("cannot log in, and without a user ACLs allow nothing. Remove it.");
+            problems.add("cannot log in to Kafka, so ACLs would deny all its requests. Remove KafkaPixy.");
         } else if (cluster.protocol() != SecurityProtocol.PLAINTEXT) {
-            problems.add("cannot log in. Remove it, or add Listener.plaintext for pods of the cluster's namespace.");
+            problems.add(
+                    "cannot log in to Kafka. Remove KafkaPixy, or add a Listener.plaintext for pods in the cluster's namespace.");
         }
         return problems;
     }

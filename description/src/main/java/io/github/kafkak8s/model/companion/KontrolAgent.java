@@ -13,15 +13,15 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * The agent Kontrol beside each broker, as a slave: it tells its masters every few seconds that the pod is there. Port 8000. Default: all pods
- * of the cluster's namespace may connect.
+ * The Kontrol agent runs in each broker pod, in Kontrol's {@code slave} mode, and sends a keepalive to its masters every few seconds. It
+ * listens on port 8000. By default, all pods in the cluster's namespace may connect.
  *
- * <p>Caution: masters may run any command in its container.
+ * <p>Caution: the masters can run any command in the agent's container.
  *
  * @param settings image, resources and peers
- * @param masters services of the masters
- * @param app what masters call the application, {@code app} of their keepalives
- * @param role what masters call this part of it, {@code role}
+ * @param masters the DNS names of the masters' Services
+ * @param app the application name in the keepalives
+ * @param role the role in the keepalives
  */
 public record KontrolAgent(CompanionSettings settings, List<String> masters, String app, String role)
         implements Companion<KontrolAgent> {
@@ -34,10 +34,10 @@ public record KontrolAgent(CompanionSettings settings, List<String> masters, Str
     }
 
     /**
-     * An agent with the application {@code kafka} and the role {@code broker}.
+     * Runs the Kontrol agent with the application name {@code kafka} and the role {@code broker}.
      *
-     * @param image an image with the command {@code kontrol}: there is no public one
-     * @param masters DNS names of the services of its masters, e.g. {@code kontrol.ops.svc}
+     * @param image an image that contains the {@code kontrol} command; no public image exists
+     * @param masters the DNS names of the masters' Services, such as {@code kontrol.ops.svc}
      */
     public static KontrolAgent of(Image image, String... masters) {
         return new KontrolAgent(
@@ -53,12 +53,12 @@ public record KontrolAgent(CompanionSettings settings, List<String> masters, Str
         return Copy.with(this, KontrolAgent::settings, settings);
     }
 
-    /** What masters call the application. */
+    /** Sets the application name that the agent reports to its masters. Default: {@code kafka}. */
     public KontrolAgent app(String app) {
         return Copy.with(this, KontrolAgent::app, app);
     }
 
-    /** What masters call the brokers. */
+    /** Sets the role that the agent reports to its masters. Default: {@code broker}. */
     public KontrolAgent role(String role) {
         return Copy.with(this, KontrolAgent::role, role);
     }
@@ -73,7 +73,7 @@ public record KontrolAgent(CompanionSettings settings, List<String> masters, Str
         return true;
     }
 
-    /** All that its own start script asks the Kubernetes API for, without a token for it. */
+    /** Sets the environment variables that Kontrol's own start script would look up in the Kubernetes API, so the agent needs no API token. */
     @Override
     public ExtraContainer container(ExtraContainer container, ClusterAccess cluster) {
         return container
@@ -97,10 +97,11 @@ public record KontrolAgent(CompanionSettings settings, List<String> masters, Str
         List<String> problems = new ArrayList<>();
         if (masters.isEmpty()
                 || !masters.stream().allMatch(master -> HOST.matcher(master).matches())) {
-            problems.add("has no valid masters to report to. Name DNS names of services, e.g. \"kontrol.ops.svc\".");
+            problems.add(
+                    "has no valid masters to report to. List the DNS names of their Services, e.g. \"kontrol.ops.svc\".");
         }
         if (!LABEL.matcher(app).matches() || !LABEL.matcher(role).matches()) {
-            problems.add("has an app or a role that is no value of a label. Use e.g. \"kafka\" and \"broker\".");
+            problems.add("has an app or role that is not a valid label value. Use e.g. \"kafka\" and \"broker\".");
         }
         return problems;
     }

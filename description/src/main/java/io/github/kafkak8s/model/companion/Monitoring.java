@@ -6,34 +6,34 @@ import java.util.Collections;
 import java.util.SortedMap;
 
 /**
- * How Prometheus and Grafana watch the cluster. All options need {@link KafkaCluster#metrics}.
+ * {@code Monitoring} connects the cluster to Prometheus and Grafana. All its options require {@link KafkaCluster#metrics}.
  *
  * @param discovery how Prometheus finds the pods
- * @param hasAlerts whether there are alerts
- * @param hasDashboard whether there is a dashboard
- * @param detail which metrics have their own series
- * @param labels further labels of the objects for Prometheus and Grafana
+ * @param hasAlerts whether alerts are generated
+ * @param hasDashboard whether a dashboard is generated
+ * @param detail whether there are time series per broker, per topic or per partition
+ * @param labels additional labels of the PodMonitor, the PrometheusRule and the dashboard's ConfigMap
  */
 public record Monitoring(
         Discovery discovery, boolean hasAlerts, boolean hasDashboard, Detail detail, SortedMap<String, String> labels) {
 
     /** How Prometheus finds the pods. */
     public enum Discovery {
-        /** By an object or a configuration of your own. */
+        /** You configure Prometheus yourself to scrape the pods. */
         NONE,
-        /** With the Prometheus operator. */
+        /** The Prometheus Operator finds the pods through a generated PodMonitor. */
         POD_MONITOR,
-        /** By annotations of the pods. */
+        /** Prometheus finds the pods by their {@code prometheus.io} annotations. */
         ANNOTATIONS
     }
 
-    /** Which metrics have their own series. */
+    /** The level of detail of the exported metrics. */
     public enum Detail {
-        /** For each broker. */
+        /** Exports time series per broker. */
         BROKER,
-        /** Also for each topic: records and bytes. */
+        /** Also exports the records and bytes of each topic. */
         TOPIC,
-        /** Also for each partition: size, end, and whether a replica is behind. */
+        /** Also exports the size and end offset of each partition, and whether it is under-replicated. */
         PARTITION
     }
 
@@ -46,42 +46,42 @@ public record Monitoring(
         return hasAlerts || detail == Detail.PARTITION;
     }
 
-    /** Whether there are objects that have the labels. */
+    /** Whether a PodMonitor, a PrometheusRule or a dashboard is generated. */
     public boolean hasObjects() {
         return discovery == Discovery.POD_MONITOR || hasAlerts || hasDashboard;
     }
 
-    /** Whether Prometheus and Grafana know nothing. */
+    /** Whether all monitoring options are off. */
     public boolean isNone() {
         return equals(none());
     }
 
-    /** The same without objects of the Prometheus operator, for a cluster that has none. */
+    /** Removes the PodMonitor and the alerts, for a Kubernetes cluster without the Prometheus Operator. */
     public Monitoring withoutOperator() {
         return alerts(false)
                 .discovery(discovery == Discovery.POD_MONITOR ? Discovery.NONE : discovery)
                 .withoutIdleLabels();
     }
 
-    /** The same without labels that no object has. */
+    /** Removes the monitoring {@linkplain #label labels} if no PodMonitor, PrometheusRule or dashboard is generated to carry them. */
     public Monitoring withoutIdleLabels() {
         return hasObjects() ? this : labels(Collections.emptySortedMap());
     }
 
-    /** Nothing. */
+    /** Turns off all monitoring options. This is the default. */
     public static Monitoring none() {
         return new Monitoring(Discovery.NONE, false, false, Detail.BROKER, Collections.emptySortedMap());
     }
 
-    /** Replaces how Prometheus finds the pods. */
+    /** Sets how Prometheus finds the Kafka pods. */
     public Monitoring discovery(Discovery discovery) {
         return Copy.with(this, Monitoring::discovery, discovery);
     }
 
     /**
-     * Has the Prometheus operator scrape all Kafka pods. Makes a PodMonitor.
+     * Generates a PodMonitor, so that Prometheus scrapes all Kafka pods. Requires the Prometheus Operator.
      *
-     * <p>Caution: many installations of Prometheus only read objects with a certain {@link #label}.
+     * <p>Caution: many Prometheus installations ignore a PodMonitor unless it has a specific {@link #label}.
      *
      * @see <a href="https://prometheus-operator.dev/docs/api-reference/api/#monitoring.coreos.com/v1.PodMonitor">Prometheus
      *     Operator: PodMonitor</a>
@@ -91,60 +91,64 @@ public record Monitoring(
     }
 
     /**
-     * Has a Prometheus without operator scrape all Kafka pods, if its configuration reads the annotations {@code prometheus.io/scrape}, {@code
-     * prometheus.io/port} and {@code prometheus.io/path}, as that of the community's chart does.
+     * Adds the annotations {@code prometheus.io/scrape}, {@code prometheus.io/port} and {@code prometheus.io/path} to all Kafka pods. Use
+     * this option if you run Prometheus without the operator. Prometheus must be configured to read these annotations, as it is in the
+     * community Helm chart.
      *
-     * <p>Caution: a change restarts the pods.
+     * <p>Caution: adding or removing this option restarts the pods.
      */
     public Monitoring annotations() {
         return discovery(Discovery.ANNOTATIONS);
     }
 
     /**
-     * Adds alerts, each with a sentence of what to do. Makes a PrometheusRule, which the Prometheus operator reads. For the alert about disks,
-     * brokers then export the size of each partition.
+     * Generates a PrometheusRule with alerts, for the Prometheus Operator. Each alert tells you what to do. Brokers then also export the
+     * size of each partition, which the disk alert needs. The alert for consumer lag exists only if you add {@link KafkaExporter}.
      *
-     * <p>Caution: adding or removing alerts restarts the brokers, one after another. With thousands of partitions, scrapes get slower. The
-     * lag of consumers comes from {@link KafkaExporter}: without it, there is no alert for them.
+     * <p>Caution: adding or removing the alerts restarts the brokers, one after another. With thousands of partitions, scrapes become
+     * slower.
      */
     public Monitoring alerts() {
         return alerts(true);
     }
 
-    /** Adds or removes alerts. */
+    /** Turns the alerts on or off. */
     public Monitoring alerts(boolean generate) {
         return Copy.with(this, Monitoring::hasAlerts, generate);
     }
 
-    /** Adds a dashboard: a ConfigMap that the sidecar of Grafana's chart finds by its label {@code grafana_dashboard}. */
+    /**
+     * Generates a Grafana dashboard in a ConfigMap. The sidecar in Grafana's Helm chart finds this ConfigMap by the label
+     * {@code grafana_dashboard}.
+     */
     public Monitoring dashboard() {
         return dashboard(true);
     }
 
-    /** Adds or removes a dashboard. */
+    /** Turns the dashboard on or off. */
     public Monitoring dashboard(boolean generate) {
         return Copy.with(this, Monitoring::hasDashboard, generate);
     }
 
     /**
-     * Which metrics have their own series. Default: only metrics of brokers.
+     * Sets whether brokers also export time series per topic or per partition. Default: {@link Detail#BROKER}.
      *
-     * <p>Caution: a change restarts the brokers, one after another. With thousands of partitions, {@link Detail#PARTITION} makes scrapes slow, and
-     * Prometheus large.
+     * <p>Caution: changing this option restarts the brokers, one after another. With thousands of partitions, {@link Detail#PARTITION}
+     * slows down scrapes and greatly increases the size of Prometheus.
      */
     public Monitoring detail(Detail detail) {
         return Copy.with(this, Monitoring::detail, detail);
     }
 
     /**
-     * Adds a label to the PodMonitor, the PrometheusRule and the ConfigMap with the dashboard, by which Prometheus and Grafana select them: {@code
-     * label("release", "prometheus")} for the chart kube-prometheus-stack, if its release has that name.
+     * Adds a label to the PodMonitor, the PrometheusRule and the dashboard's ConfigMap. Prometheus and Grafana select these objects by
+     * label. For example, a kube-prometheus-stack release named {@code prometheus} needs {@code label("release", "prometheus")}.
      */
     public Monitoring label(String key, String value) {
         return labels(Copy.plus("monitoring.label", labels, key, value));
     }
 
-    /** Replaces these labels. */
+    /** Replaces all labels that you added to the PodMonitor, the PrometheusRule and the dashboard's ConfigMap. */
     public Monitoring labels(SortedMap<String, String> labels) {
         return Copy.with(this, Monitoring::labels, labels);
     }

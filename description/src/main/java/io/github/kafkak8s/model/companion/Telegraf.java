@@ -15,12 +15,12 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /**
- * Telegraf beside each broker, which sends the metrics of {@code docs/metrics.md} to a database every 30 seconds. For those who have no
- * Prometheus.
+ * Telegraf runs in each broker pod, and sends the broker's metrics to a database every 30 seconds. Use it if you do not run Prometheus.
+ * {@code docs/metrics.md} lists the metrics.
  *
  * @param settings image and resources
- * @param outputs where to: sections {@code [[outputs.…]]} of its configuration
- * @param secret a Secret whose keys are environment variables
+ * @param outputs the {@code [[outputs.…]]} sections of Telegraf's configuration
+ * @param secret a Secret whose keys become environment variables
  * @see <a href="https://docs.influxdata.com/telegraf/v1/">Telegraf</a>
  */
 public record Telegraf(CompanionSettings settings, String outputs, Optional<String> secret)
@@ -30,9 +30,10 @@ public record Telegraf(CompanionSettings settings, String outputs, Optional<Stri
     private static final Pattern HOST = Pattern.compile("host = \"tcp://[A-Za-z0-9]([A-Za-z0-9.-]*[A-Za-z0-9])?\"");
 
     /**
-     * To any database that Telegraf knows.
+     * Sends the metrics to any database for which Telegraf has an output plugin.
      *
-     * @param outputs sections {@code [[outputs.…]]}, in TOML; write passwords and tokens as {@code ${NAME}}, with {@link #envFromSecret}
+     * @param outputs one or more {@code [[outputs.…]]} sections in TOML. Write passwords and tokens as {@code ${NAME}}, and supply them
+     *     with {@link #envFromSecret}.
      * @see <a href="https://docs.influxdata.com/telegraf/v1/output-plugins/">Telegraf: Output plugins</a>
      */
     public static Telegraf to(String outputs) {
@@ -44,7 +45,7 @@ public record Telegraf(CompanionSettings settings, String outputs, Optional<Stri
                 Optional.empty());
     }
 
-    /** To OpenTSDB or KairosDB, over telnet on port 4242. */
+    /** Sends the metrics to OpenTSDB or KairosDB, using the telnet protocol on port 4242. */
     public static Telegraf toOpenTsdb(String host) {
         return to("""
                 [[outputs.opentsdb]]
@@ -58,7 +59,10 @@ public record Telegraf(CompanionSettings settings, String outputs, Optional<Stri
         return Copy.with(this, Telegraf::settings, settings);
     }
 
-    /** Makes each key of an existing Secret an environment variable, for {@code ${NAME}} in the outputs. */
+    /**
+     * Exposes each key of an existing Secret as an environment variable. Telegraf's outputs can refer to these variables as
+     * {@code ${NAME}}.
+     */
     public Telegraf envFromSecret(String secret) {
         return Copy.withPresent(this, Telegraf::secret, secret);
     }
@@ -107,14 +111,14 @@ public record Telegraf(CompanionSettings settings, String outputs, Optional<Stri
         }
         if (!outputs.contains("[[outputs.")) {
             problems.add(
-                    "has no section [[outputs.…]], so it does not start. Use e.g. Telegraf.toOpenTsdb(\"tsdb.example.com\").");
+                    "has no [[outputs.…]] section, so Telegraf would not start. Use e.g. Telegraf.toOpenTsdb(\"tsdb.example.com\").");
         }
         if (outputs.contains("host = \"tcp://") && !HOST.matcher(outputs).find()) {
             problems.add(
-                    "has no valid host of OpenTSDB: a name without scheme and port. Use e.g. \"tsdb.example.com\".");
+                    "has an invalid OpenTSDB host. Use a host name without scheme or port, e.g. \"tsdb.example.com\".");
         }
         if (outputs.contains("${") && secret.isEmpty()) {
-            problems.add("refers to a variable that nobody sets. Add envFromSecret.");
+            problems.add("refers to an environment variable that is not set. Add envFromSecret.");
         }
         return problems;
     }

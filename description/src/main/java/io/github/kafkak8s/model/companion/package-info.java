@@ -1,5 +1,5 @@
 /**
- * Programs that run with the cluster, beside its brokers or in pods of their own. {@link
- * io.github.kafkak8s.model.companion.Companion} is the place to start, also for programs that are not here.
+ * Programs that are deployed with the cluster, in the broker pods or in their own pods. Start with
+ * {@link io.github.kafkak8s.model.companion.Companion}, which also lets you add other programs.
  */
 package io.github.kafkak8s.model.companion;

@@ -8,14 +8,14 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /**
- * How clients of a {@link Listener} reach the brokers. A client asks any broker once for the addresses of all brokers.
- * Then it connects to each broker that has its records. So each broker advertises its own address.
+ * {@code Access} defines how the clients of a {@link Listener} reach the brokers. A client first asks any broker for the addresses of all
+ * brokers. It then connects directly to the brokers that hold its partitions, so each broker must advertise its own address.
  */
 public sealed interface Access {
-    /** From pods of the Kubernetes cluster, through the DNS names of the brokers' pods. */
+    /** Access from inside the Kubernetes cluster, through the DNS names of the broker pods. */
     record Inside() implements Access {}
 
-    /** Through a port of every node for each broker, see {@link #nodePorts}. */
+    /** Access through one node port per broker, see {@link #nodePorts}. */
     record NodePorts(String host, int firstPort) implements Access {
         public NodePorts {
             if (host != null) {
@@ -24,16 +24,16 @@ public sealed interface Access {
         }
     }
 
-    /** Through a name of each broker in a domain. */
+    /** Access through one DNS name per broker, in a domain that you choose. */
     sealed interface ByName extends Access permits LoadBalancers, Gateway {
-        /** The domain of the names. */
+        /** Returns the domain of the brokers' DNS names. */
         String domain();
 
-        /** Replaces the domain. */
+        /** Replaces the domain of the brokers' DNS names. */
         ByName domain(String domain);
     }
 
-    /** Through a load balancer for each broker, see {@link #loadBalancers}. */
+    /** Access through one load balancer per broker, see {@link #loadBalancers}. */
     record LoadBalancers(String domain, SortedMap<String, String> annotations) implements ByName {
         public LoadBalancers {
             annotations = Copy.of(annotations);
@@ -45,7 +45,7 @@ public sealed interface Access {
         }
 
         /**
-         * Adds an annotation to the Services, e.g. one that asks the platform for internal load balancers.
+         * Adds an annotation to the {@code LoadBalancer} Services, for example to request internal load balancers from your platform.
          *
          * @see <a href="https://kubernetes.io/docs/concepts/services-networking/service/#internal-load-balancer">Kubernetes:
          *     Internal load balancer</a>
@@ -56,47 +56,54 @@ public sealed interface Access {
         }
     }
 
-    /** Through a Gateway, see {@link #gateway}. */
+    /** Access through a Gateway, see {@link #gateway}. */
     record Gateway(String name, String domain, Optional<String> namespace, int port) implements ByName {
         @Override
         public Gateway domain(String domain) {
             return Copy.with(this, Gateway::domain, domain);
         }
 
-        /** The namespace of the Gateway, which must allow routes of the cluster's one. Default: the cluster's own. */
+        /**
+         * Sets the namespace of the Gateway. The Gateway must allow routes from the Kafka cluster's namespace. Default: the Kafka cluster's
+         * namespace.
+         */
         public Gateway namespace(String namespace) {
             return Copy.withPresent(this, Gateway::namespace, namespace);
         }
 
-        /** The port at which the Gateway listens, default 443. Brokers advertise it. */
+        /** Sets the port on which the Gateway listens. Brokers advertise this port. Default: 443. */
         public Gateway port(int port) {
             return Copy.with(this, Gateway::port, port);
         }
     }
 
-    /** Through addresses that lead to the brokers already, see {@link #addresses}. */
+    /** Access through addresses that you manage yourself, see {@link #addresses}. */
     record Addresses(List<String> each) implements Access {
         public Addresses {
             each = Copy.of(each);
         }
     }
 
-    /** Only from pods of the Kubernetes cluster: the default. */
+    /** Makes the listener reachable only from pods in the Kubernetes cluster. This is the default. */
     static Access inside() {
         return new Inside();
     }
 
     /**
-     * Also from outside, through a Service of type {@code NodePort} for each broker. The broker with ordinal 0 advertises
-     * {@code host:firstPort}, and each further broker the next port. Every node answers at all these ports, so you can use any name
-     * that leads to a node, such as {@code localhost} for kind with port mappings. Clients start with the addresses of all brokers.
+     * Exposes the listener outside Kubernetes through one {@code NodePort} Service per broker. The broker with ordinal 0 advertises
+     * {@code host:firstPort}, and each following broker advertises the next port. Clients list all these addresses in
+     * {@code bootstrap.servers}.
      *
-     * <p>Caution: node ports belong to the whole Kubernetes cluster, so two Kafka clusters need different ports. NetworkPolicies may
-     * see the address of a node instead of the client's.
+     * <p>Every node accepts connections on all these ports, so {@code host} can be any name that resolves to a node. For kind with port
+     * mappings, use {@code localhost}.
      *
-     * @param host a DNS name or an IP address, e.g. {@code 192.0.2.21} or {@code 2001:db8::21}; with TLS it is part of the certificate
-     * @param firstPort from 30000 to 32767, with the next ports free for the other brokers; best below 30086, where Kubernetes assigns
-     *     none by itself
+     * <p>Caution: node ports are shared by the whole Kubernetes cluster, so two Kafka clusters need different ports. NetworkPolicies may
+     * see a node's address instead of the client's address.
+     *
+     * @param host a DNS name or an IP address, such as {@code 192.0.2.21} or {@code 2001:db8::21}. With TLS, the certificate must be valid
+     *     for this host.
+     * @param firstPort a port from 30000 to 32767. The following ports must be free for the other brokers. Prefer ports below 30086, which
+     *     Kubernetes does not assign automatically.
      * @see <a href="https://kubernetes.io/docs/concepts/services-networking/service/#type-nodeport">Kubernetes: type NodePort</a>
      */
     static NodePorts nodePorts(String host, int firstPort) {
@@ -104,15 +111,15 @@ public sealed interface Access {
     }
 
     /**
-     * Also from outside, through a Service of type {@code LoadBalancer} for each broker, and one to start with. Brokers advertise the
-     * name of their pod in the domain, such as {@code payments-broker-0.kafka.example.com}; clients start with {@code
-     * payments-bootstrap.kafka.example.com}. The annotation {@code external-dns.alpha.kubernetes.io/hostname} has ExternalDNS
-     * make these names.
+     * Exposes the listener outside Kubernetes through one {@code LoadBalancer} Service per broker, plus one for bootstrapping. Each broker
+     * advertises its pod name followed by the domain, such as {@code payments-broker-0.kafka.example.com}. Clients use
+     * {@code payments-bootstrap.kafka.example.com} as their bootstrap server. ExternalDNS creates these DNS records from the annotation
+     * {@code external-dns.alpha.kubernetes.io/hostname}.
      *
-     * <p>Caution: without ExternalDNS, make the DNS records yourself after the load balancers have addresses. Most platforms
-     * bill each load balancer.
+     * <p>Caution: without ExternalDNS, you must create the DNS records yourself once the load balancers have addresses. Most platforms
+     * charge for each load balancer.
      *
-     * @param domain whose names lead to the load balancers, e.g. {@code kafka.example.com}; no other listener may use it
+     * @param domain the DNS domain for the load balancers, such as {@code kafka.example.com}. Each listener needs its own domain.
      * @see <a href="https://kubernetes-sigs.github.io/external-dns/">ExternalDNS</a>
      */
     static LoadBalancers loadBalancers(String domain) {
@@ -120,14 +127,16 @@ public sealed interface Access {
     }
 
     /**
-     * Also from outside, through one Gateway that forwards TLS connections by their host name. There is a {@code TLSRoute} for each broker,
-     * and one to start with. The names are the same as for {@link #loadBalancers}, and all lead to the Gateway.
+     * Exposes the listener outside Kubernetes through a single Gateway, which routes TLS connections by host name. {@code generate} writes
+     * one {@code TLSRoute} per broker, plus one for bootstrapping. The host names are formed as for {@link #loadBalancers}, and all must
+     * resolve to the Gateway.
      *
-     * <p>Caution: the listener needs TLS, because other connections contain no host name. The Gateway must have a listener of protocol
-     * {@code TLS} and mode {@code Passthrough} for the domain, and an implementation that supports {@code TLSRoute}.
+     * <p>Caution: the Kafka listener must use TLS, because only TLS connections carry a host name. The Gateway needs a listener for the
+     * domain, with protocol {@code TLS} and mode {@code Passthrough}. Its implementation must support {@code TLSRoute}.
      *
-     * @param name of a Gateway that exists
-     * @param domain whose names lead to it, e.g. {@code kafka.example.com}; no other listener may use it
+     * @param name the name of an existing Gateway
+     * @param domain the DNS domain whose names resolve to the Gateway, such as {@code kafka.example.com}. Each listener needs its own
+     *     domain.
      * @see <a href="https://gateway-api.sigs.k8s.io/guides/tls/">Gateway API: TLS</a>
      */
     static Gateway gateway(String name, String domain) {
@@ -135,14 +144,14 @@ public sealed interface Access {
     }
 
     /**
-     * Also from outside, through addresses that exist already: of a proxy, or of load balancers and Services of a cluster that you take over.
-     * Each broker advertises its address. No Service is generated.
+     * Exposes the listener outside Kubernetes through addresses that you manage yourself. Each broker advertises one address, and no
+     * Service is generated. Use this option for a proxy, or for the load balancers and Services of a cluster that you take over.
      *
-     * <p>Caution: each address must lead to the listener's port of one pod, whichever node it is on. A Service with the selector
-     * {@code statefulset.kubernetes.io/pod-name} does so. Add an address before you add a broker.
+     * <p>Caution: each address must forward to the listener's port on one specific pod, on whichever node that pod runs. A Service with the
+     * selector {@code statefulset.kubernetes.io/pod-name} does this. Before you add a broker, add its address.
      *
-     * @param each host and port for each broker, first that of the pod with ordinal 0, and after those of the brokers those of pools, e.g.
-     *     {@code kafka-0.example.com:9094} or {@code [2001:db8::21]:9094}; with TLS, certificates contain the hosts
+     * @param each one host and port per broker, such as {@code kafka-0.example.com:9094} or {@code [2001:db8::21]:9094}. List the main
+     *     brokers by ordinal, starting at 0, and then the brokers of the pools. With TLS, the certificate must be valid for these hosts.
      * @see <a href="https://kafka.apache.org/documentation/#brokerconfigs_advertised.listeners">Kafka: advertised.listeners</a>
      */
     static Addresses addresses(String... each) {

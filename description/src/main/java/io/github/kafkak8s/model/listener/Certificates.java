@@ -4,25 +4,25 @@ import io.github.kafkak8s.records.Copy;
 import java.util.Optional;
 
 /**
- * Where the private key and the certificates of brokers and controllers come from: always a Secret with the keys {@code tls.key},
- * {@code tls.crt} and {@code ca.crt}, which pods mount. None of them passes through the description.
+ * {@code Certificates} defines where brokers and controllers get their private key and certificates. The pods always mount them from a
+ * Secret with the keys {@code tls.key}, {@code tls.crt} and {@code ca.crt}. The description never contains keys or certificates.
  */
 public sealed interface Certificates {
     /**
-     * Made and renewed by cert-manager, see {@link #issuedBy}.
+     * Certificates that cert-manager issues and renews, see {@link #issuedBy}.
      *
      * @param issuer {@code issuerRef.name}
      * @param clusterIssuer whether {@code issuerRef.kind} is {@code ClusterIssuer}
      */
     record Issued(String issuer, boolean clusterIssuer) implements Certificates {}
 
-    /** In a Secret that somebody else makes and renews, see {@link #secret}. */
+    /** Certificates in a Secret that you create and renew yourself, see {@link #secret}. */
     record OfSecret(String name, Optional<String> subject) implements Certificates {
         /**
-         * The subject of the certificate, as RFC 2253 writes it: {@code CN=payments,OU=kafka}. With ACLs, the cluster's own
-         * certificate must name it: whoever has it may do everything, as brokers must.
+         * Declares the subject of the certificate in RFC 2253 format, such as {@code CN=payments,OU=kafka}. With ACLs, you must declare the
+         * subject of the cluster's own certificate. This subject becomes a super user, because brokers need full access.
          *
-         * <p>Caution: OpenSSL prints subjects in the reverse order unless it is asked for {@code -nameopt RFC2253}.
+         * <p>Caution: OpenSSL prints the parts of a subject in reverse order, unless you pass {@code -nameopt RFC2253}.
          */
         public OfSecret subject(String subject) {
             return Copy.withPresent(this, OfSecret::subject, subject);
@@ -30,14 +30,16 @@ public sealed interface Certificates {
     }
 
     /**
-     * cert-manager makes the Secret, through a generated {@code Certificate}, and renews it half a year before it expires.
+     * Requests the certificate from cert-manager, through a generated {@code Certificate} object. cert-manager creates the Secret, and
+     * renews the certificate six months before it expires.
      *
-     * <p>Caution: whoever has a certificate of the same CA may connect to listeners with mutual TLS, so let an issuer with a CA of its own
-     * sign for the cluster. Whoever may create a {@code Certificate} for this issuer can have one with any subject, also that of a super
-     * user. It must fill {@code ca.crt}, which public CAs such as Let's Encrypt do not: they are for
-     * {@linkplain Listener#certificates listeners} only.
+     * <p>The issuer must write its CA certificate to {@code ca.crt}. Public CAs such as Let's Encrypt do not, so you can use them only for
+     * {@linkplain Listener#certificates a listener's own certificates}.
      *
-     * @param issuer name of an {@code Issuer} in the cluster's namespace
+     * <p>Caution: a client with any certificate from the same CA can connect to listeners with mutual TLS. Use a separate CA for this
+     * cluster. Anyone who can create a {@code Certificate} for this issuer can choose any subject, including a super user's subject.
+     *
+     * @param issuer the name of an {@code Issuer} in the cluster's namespace
      * @see <a href="https://cert-manager.io/docs/configuration/">cert-manager: Issuer Configuration</a>
      */
     static Issued issuedBy(String issuer) {
@@ -45,9 +47,9 @@ public sealed interface Certificates {
     }
 
     /**
-     * cert-manager makes the Secret with a {@code ClusterIssuer}, which signs for all namespaces.
+     * Requests the certificate from a cert-manager {@code ClusterIssuer}, which signs certificates for all namespaces.
      *
-     * <p>Caution: with mutual TLS, everyone who may create a {@code Certificate} in any namespace can become a super user. Prefer
+     * <p>Caution: with mutual TLS, anyone who can create a {@code Certificate} in any namespace can become a super user. Prefer
      * {@link #issuedBy}.
      */
     static Issued issuedByClusterIssuer(String issuer) {
@@ -55,8 +57,9 @@ public sealed interface Certificates {
     }
 
     /**
-     * From a Secret that exists, with an unencrypted PKCS#8 key in {@code tls.key}, its chain in {@code tls.crt} and the CA in {@code
-     * ca.crt}. The generated README.md lists the names for which the certificate must be valid.
+     * Uses the certificate in an existing Secret. The Secret must contain an unencrypted PKCS#8 key in {@code tls.key}, the certificate
+     * chain in {@code tls.crt}, and the CA certificate in {@code ca.crt}. The generated README.md lists the names for which the certificate
+     * must be valid.
      */
     static OfSecret secret(String name) {
         return new OfSecret(name, Optional.empty());

@@ -6,17 +6,19 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * How the pods of a cluster that is taken over talk to each other: as those of the installation before do, for as long as both run side by
- * side. Temporary: it stands in for connections without TLS, so it goes as soon as the cluster has taken the {@linkplain TlsStep steps} to
- * TLS, or after all pods were stopped together.
+ * When you take over an installation, {@code Inherited} describes how its pods connect to each other. The new pods connect in the same way,
+ * so that old and new pods can run side by side.
  *
- * @param listener Kafka's name of the listener between brokers: {@code inter.broker.listener.name}
- * @param port of that listener
- * @param controllerPort of the listener of KRaft controllers
+ * <p>These connections do not use TLS, and are meant to be temporary. Remove {@code inherited(…)} in the last
+ * {@linkplain Security#step step} of turning on TLS, or while all pods are stopped.
+ *
+ * @param listener the name of the inter-broker listener, {@code inter.broker.listener.name}
+ * @param port the port of the inter-broker listener
+ * @param controllerPort the port of the KRaft controller listener
  * @param passwords the Secret with the passwords, if pods log in to each other
- * @param brokerUser whom brokers log in as
- * @param controllerUser whom pods log in to controllers as
- * @param clientUsers who may log in with the mechanism {@code PLAIN}
+ * @param brokerUser the user name for connections to brokers
+ * @param controllerUser the user name for connections to controllers
+ * @param clientUsers the users that may log in with the {@code PLAIN} mechanism
  * @param brokerLogin how pods log in to brokers
  * @param controllerLogin how pods log in to controllers
  */
@@ -30,12 +32,15 @@ public record Inherited(
         List<String> clientUsers,
         Login brokerLogin,
         Login controllerLogin) {
-    /** How pods log in where they find the passwords. */
+    /** The SASL mechanism with which pods log in to each other, if {@link Inherited#passwords} is set. */
     public enum Login {
-        /** Not at all: {@code PLAINTEXT}. */
+        /** Pods do not log in, and use the protocol {@code PLAINTEXT}. */
         NONE,
+        /** Pods log in with the SASL mechanism {@code PLAIN}. */
         PLAIN,
+        /** Pods log in with the SASL mechanism {@code SCRAM-SHA-256}. */
         SCRAM_SHA_256,
+        /** Pods log in with the SASL mechanism {@code SCRAM-SHA-512}. */
         SCRAM_SHA_512;
 
         /** Kafka's name of the mechanism. */
@@ -50,13 +55,13 @@ public record Inherited(
     }
 
     /**
-     * The listener between brokers, without encryption or login unless there are {@link #passwords}. If clients use it, too, describe a
-     * {@link Listener} of the same name and port as well.
+     * Describes the inter-broker listener of the existing installation. The listener is not encrypted, and requires a login only if you set
+     * {@link #passwords}. If clients also use this listener, add a {@link Listener} with the same name and port.
      *
-     * <p>Caution: brokers that have no listener in common copy nothing from each other, although all pods are ready.
+     * <p>Caution: if old and new brokers have no listener in common, replication between them stops, even though all pods are ready.
      *
-     * @param listener e.g. {@code INTERNAL}: capital letters, digits and {@code _}, at most 15
-     * @param port e.g. 9094
+     * @param listener the listener's name, such as {@code INTERNAL}. Use at most 15 capital letters, digits and {@code _}.
+     * @param port the listener's port, such as 9094
      */
     public static Inherited between(String listener, int port) {
         return new Inherited(
@@ -71,43 +76,53 @@ public record Inherited(
                 Login.PLAIN);
     }
 
-    /** The port of KRaft controllers, default 9093. Pods before and after must have the same in {@code controller.quorum.voters}. */
+    /** Sets the port of the KRaft controllers. Old and new pods must have the same port in {@code controller.quorum.voters}. Default: 9093. */
     public Inherited controllerPort(int controllerPort) {
         return Copy.with(this, Inherited::controllerPort, controllerPort);
     }
 
     /**
-     * Lets pods log in to each other with passwords, and without TLS: {@code SASL_PLAINTEXT} with {@code PLAIN}. The keys of the Secret are
-     * those of Bitnami's charts: {@code inter-broker-password}, with KRaft {@code controller-password}, and with {@link #clientUsers}
-     * {@code client-passwords}.
+     * Makes the pods log in to each other with passwords, without TLS ({@code SASL_PLAINTEXT} with the {@code PLAIN} mechanism). The Secret
+     * must have the same keys as in Bitnami's charts:
      *
-     * <p>Caution: the Secret must outlive the installation before. Whoever can read the network can read the passwords.
+     * <ul>
+     *   <li>{@code inter-broker-password}
+     *   <li>{@code controller-password}, if the cluster uses KRaft
+     *   <li>{@code client-passwords}, if you set {@link #clientUsers}
+     * </ul>
      *
-     * @param secret that exists in the namespace of the cluster
+     * <p>Caution: keep the Secret when you remove the old installation. Anyone who can capture the network traffic can read the passwords.
+     *
+     * @param secret the name of an existing Secret in the cluster's namespace
      */
     public Inherited passwords(String secret) {
         return Copy.withPresent(this, Inherited::passwords, secret);
     }
 
-    /** Whom pods log in as, default {@code inter_broker_user}, and to controllers {@code controller_user}. */
+    /**
+     * Sets the user names with which pods log in to brokers and to controllers. Defaults: {@code inter_broker_user} and
+     * {@code controller_user}.
+     */
     public Inherited users(String brokerUser, String controllerUser) {
         return Copy.with(Copy.with(this, Inherited::brokerUser, brokerUser), Inherited::controllerUser, controllerUser);
     }
 
     /**
-     * Who logs in at an {@linkplain Listener#inherited inherited} listener with {@code PLAIN}, in the order of their passwords, which
-     * {@code client-passwords} separates with commas. Users with {@code SCRAM} are in Kafka itself, and need not be named.
+     * Lists the users that log in to an {@linkplain Listener#inherited inherited listener} with the {@code PLAIN} mechanism. List them in
+     * the same order as the comma-separated passwords in the Secret's key {@code client-passwords}. You do not need to list {@code SCRAM}
+     * users, because Kafka stores them itself.
      */
     public Inherited clientUsers(String... users) {
         return Copy.with(this, Inherited::clientUsers, Arrays.asList(users));
     }
 
     /**
-     * How pods log in with their {@link #passwords}, default {@code PLAIN} everywhere. {@link Login#NONE} where only clients log in, or only
-     * pods of the other role: the Secret needs no password for it.
+     * Sets the SASL mechanisms with which pods log in to brokers and to controllers, using the {@link #passwords}. Default: {@code PLAIN}
+     * for both. If one of these connections has no login, pass {@link Login#NONE} for it. The Secret then needs no password for that
+     * connection.
      *
-     * @param brokers between brokers: {@code sasl.mechanism.inter.broker.protocol}
-     * @param controllers to KRaft controllers: {@code sasl.mechanism.controller.protocol}
+     * @param brokers the mechanism between brokers, {@code sasl.mechanism.inter.broker.protocol}
+     * @param controllers the mechanism for connections to KRaft controllers, {@code sasl.mechanism.controller.protocol}
      */
     public Inherited logins(Login brokers, Login controllers) {
         return Copy.with(Copy.with(this, Inherited::brokerLogin, brokers), Inherited::controllerLogin, controllers);

@@ -8,16 +8,17 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Where clients connect: a port of every broker, with one way to log in.
+ * A listener is a port that every broker opens for clients. Each listener has one authentication method.
  *
- * @param name in lower case: of the container port, of chart values and of the client's file; Kafka has it in capital letters
- * @param port number of the port in the pods and their Services
- * @param protocol whether there is TLS, and who logs in how
- * @param access from where clients come, and so what brokers advertise
- * @param allowed who may connect, as far as NetworkPolicies decide; absent for the default, see {@link #peers()}
- * @param certificates others than the cluster's own
- * @param openAccepted whether it may be open to the outside without encryption and login
- * @param tokens with which clients log in, at a listener for OAuth
+ * @param name the lower-case name of the container port, of the chart values and of the client properties file. Kafka's configuration uses
+ *     this name in capital letters.
+ * @param port the port number in the pods and their Services
+ * @param protocol encryption and authentication of its connections
+ * @param access how clients reach the brokers, which determines the addresses that brokers advertise
+ * @param allowed the clients that NetworkPolicies allow; empty for the default, see {@link #peers()}
+ * @param certificates the listener's own certificates; empty to use the cluster's certificates
+ * @param openAccepted whether the listener may be exposed outside Kubernetes without encryption and authentication
+ * @param tokens the access tokens that an OAuth listener accepts
  * @see <a href="https://kafka.apache.org/documentation/#listener_configuration">Kafka: Listener Configuration</a>
  */
 public record Listener(
@@ -30,9 +31,9 @@ public record Listener(
         boolean openAccepted,
         Optional<Tokens> tokens) {
     /**
-     * Who may connect to a listener.
+     * The clients that may connect to a listener.
      *
-     * @param named none for everyone
+     * @param named the allowed clients; an empty list allows all clients
      */
     public record Peers(List<NetworkPeer> named) {
         public Peers {
@@ -46,10 +47,10 @@ public record Listener(
     }
 
     /**
-     * TLS, and a login with user and password: {@code SASL_SSL} with {@code SCRAM-SHA-512}. Users are made when the cluster runs,
-     * without a restart; the generated README.md has the command.
+     * Defines a TLS listener on which clients log in with a user name and password ({@code SASL_SSL} with {@code SCRAM-SHA-512}). You
+     * create users while the cluster runs, without a restart. The generated README.md shows the command.
      *
-     * @param name lower-case letters and digits, at most 15, first a letter
+     * @param name at most 15 lower-case letters and digits, starting with a letter
      * @param port from 1024 to 65535
      */
     public static Listener scram(String name, int port) {
@@ -57,23 +58,25 @@ public record Listener(
     }
 
     /**
-     * TLS, and a login with an access token of an OAuth 2.0 or OpenID Connect server, such as Keycloak: {@code SASL_SSL} with {@code
-     * OAUTHBEARER}. The user that ACLs name is the subject of the token, see {@link Tokens#principalClaim(String)}.
+     * Defines a TLS listener on which clients log in with an access token ({@code SASL_SSL} with {@code OAUTHBEARER}). The token comes from
+     * an OAuth 2.0 or OpenID Connect server, such as Keycloak. By default, the token's subject is the user name in ACLs, see
+     * {@link Tokens#principalClaim(String)}.
      *
-     * <p>Caution: brokers load the keys of the server when they start. While they cannot reach it, restarted brokers do not start.
+     * <p>Caution: brokers load the OAuth server's keys at startup. While that server is unreachable, a broker that restarts cannot start.
      *
-     * @param name lower-case letters and digits, at most 15, first a letter
+     * @param name at most 15 lower-case letters and digits, starting with a letter
      * @param port from 1024 to 65535
-     * @param tokens which tokens brokers accept
+     * @param tokens the tokens that brokers accept
      */
     public static Listener oauth(String name, int port, Tokens tokens) {
         return Copy.withPresent(scram(name, port), Listener::tokens, tokens);
     }
 
     /**
-     * TLS with client certificates: {@code SSL}. Any certificate of the CA gets in; its subject is the user that ACLs name.
+     * Defines a TLS listener on which clients authenticate with a certificate ({@code SSL}). Brokers accept any certificate that the CA has
+     * signed. The certificate's subject is the user name in ACLs.
      *
-     * @param name lower-case letters and digits, at most 15, first a letter
+     * @param name at most 15 lower-case letters and digits, starting with a letter
      * @param port from 1024 to 65535
      */
     public static Listener mutualTls(String name, int port) {
@@ -81,9 +84,10 @@ public record Listener(
     }
 
     /**
-     * Neither encryption nor login: {@code PLAINTEXT}. Where there are ACLs, its clients are {@code User:ANONYMOUS}.
+     * Defines a listener without encryption or authentication ({@code PLAINTEXT}). In a cluster with ACLs, its clients have the user name
+     * {@code User:ANONYMOUS}.
      *
-     * @param name lower-case letters and digits, at most 15, first a letter
+     * @param name at most 15 lower-case letters and digits, starting with a letter
      * @param port from 1024 to 65535
      */
     public static Listener plaintext(String name, int port) {
@@ -91,36 +95,39 @@ public record Listener(
     }
 
     /**
-     * User and password without TLS, as clients of a cluster that is taken over have it: {@code SASL_PLAINTEXT} with {@code PLAIN} and
-     * {@code SCRAM}. It needs {@link Inherited#passwords}.
+     * Defines a listener for the existing clients of a cluster that you take over. These clients log in with a user name and password,
+     * without TLS ({@code SASL_PLAINTEXT} with {@code PLAIN} or {@code SCRAM}). Requires {@link Inherited#passwords}.
      *
-     * <p>Caution: whoever can read the network can read the passwords of {@code PLAIN}. Give clients a listener with TLS beside it, and remove it
-     * when nobody uses it any more.
+     * <p>Caution: anyone who can capture the network traffic can read {@code PLAIN} passwords. Add a listener with TLS, move the clients to
+     * it, and then remove the inherited listener.
      *
-     * @param name lower-case letters and digits, at most 15, first a letter
+     * @param name at most 15 lower-case letters and digits, starting with a letter
      * @param port from 1024 to 65535
      */
     public static Listener inherited(String name, int port) {
         return new Listener(name, port, SecurityProtocol.SASL_PLAINTEXT);
     }
 
-    /** From where clients come, default {@link Access#inside()}. */
+    /** Sets how clients reach this listener, for example through load balancers. Default: {@link Access#inside()}. */
     public Listener access(Access access) {
         boolean open = openAccepted && !(access instanceof Access.Inside);
         return Copy.with(Copy.with(this, Listener::access, access), Listener::openAccepted, open);
     }
 
     /**
-     * Replaces those who may connect, beside the cluster's own pods. Writes {@code from} of the listener's rule in the NetworkPolicy
-     * of the brokers. Default: the pods of the cluster's own namespace; for a listener with access from outside, everyone.
+     * Replaces the list of clients that may connect to this listener. The Kafka cluster's own pods may always connect. Writes {@code from} in the
+     * brokers' NetworkPolicy.
      *
-     * <p>Caution: this is not authentication: whoever can run a pod with such labels may connect.
+     * <p>By default, all pods in the cluster's namespace may connect. If the listener is exposed outside Kubernetes, all clients may
+     * connect by default.
+     *
+     * <p>Caution: peers are not authentication. Anyone who can run a pod with matching labels can connect.
      */
     public Listener peers(NetworkPeer... peers) {
         return peers(Arrays.asList(peers));
     }
 
-    /** Lets everyone connect who reaches the pods, from all namespaces. */
+    /** Allows connections from every client that can reach the broker pods, including clients in all namespaces. */
     public Listener anyPeer() {
         return peers(List.of());
     }
@@ -129,25 +136,28 @@ public record Listener(
         return Copy.withPresent(this, Listener::allowed, new Peers(peers));
     }
 
-    /** Who may connect beside the cluster's own pods; none for everyone. */
+    /** Returns the clients that may connect in addition to the cluster's own pods. An empty list means all clients. */
     public List<NetworkPeer> peers() {
         return allowed.map(Peers::named).orElse(isOutside() ? List.of() : List.of(NetworkPeer.ownNamespace()));
     }
 
     /**
-     * Certificates of its own, e.g. of a public CA for clients from outside. Default: those of the cluster. At a listener with mutual TLS,
-     * clients need a certificate of the CA that this Secret names.
+     * Gives this listener its own certificates, for example from a public CA for clients outside Kubernetes. Default: the cluster's
+     * certificates. If the listener uses mutual TLS, clients need a certificate from the CA in the listener's Secret.
      */
     public Listener certificates(Certificates certificates) {
         return Copy.withPresent(this, Listener::certificates, certificates);
     }
 
-    /** Lets a listener without encryption and login have access from outside. Only for laptops and closed networks. */
+    /**
+     * Allows this listener to be exposed outside Kubernetes without encryption or authentication. Use this option only on laptops and in
+     * closed networks.
+     */
     public Listener acceptOpen() {
         return Copy.with(this, Listener::openAccepted, true);
     }
 
-    /** The port that brokers advertise: that of a Gateway, if there is one before them. */
+    /** The port that brokers advertise. If clients connect through a Gateway, this is the Gateway's port. */
     public int advertisedPort() {
         return access instanceof Access.Gateway gateway ? gateway.port() : port;
     }
@@ -167,7 +177,7 @@ public record Listener(
         return !(access instanceof Access.Inside);
     }
 
-    /** The ranges of addresses among its peers, which load balancers let in; none for all. */
+    /** The IP ranges among the listener's peers, to which load balancers restrict access. An empty list means no restriction. */
     public List<String> sourceRanges() {
         return peers().stream().map(NetworkPeer::cidr).flatMap(Optional::stream).toList();
     }

@@ -6,14 +6,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What protects a cluster: certificates encrypt and authenticate all connections between its pods, and those of clients at
- * {@linkplain Listener listeners} that ask for it.
+ * {@code Security} configures TLS and ACLs. With certificates, all connections between the cluster's pods are encrypted and authenticated.
+ * Client connections are protected on the {@linkplain Listener listeners} that use TLS.
  *
- * @param certificates of brokers and controllers; without them, nothing is encrypted or authenticated
- * @param superUsers whom no ACL limits, beside the cluster itself
+ * @param certificates the certificates of brokers and controllers; without them, nothing is encrypted or authenticated
+ * @param superUsers the users that ACLs do not restrict, in addition to the cluster itself
  * @param acls whether clients need ACLs
- * @param step of a cluster that runs without TLS, on its way to it
- * @param inherited how pods talk to each other without TLS, in a cluster that is taken over
+ * @param step the current step, while you turn on TLS for a running cluster
+ * @param inherited how the pods of a cluster that you take over connect to each other without TLS
  */
 public record Security(
         Optional<Certificates> certificates,
@@ -25,55 +25,59 @@ public record Security(
         superUsers = List.copyOf(superUsers);
     }
 
-    /** No certificates. */
+    /** Uses no certificates, so connections are neither encrypted nor authenticated. This is the default. */
     public static Security none() {
         return new Security(Optional.empty(), List.of(), true, Optional.empty(), Optional.empty());
     }
 
     /**
-     * Encrypts and authenticates all connections between brokers and controllers with mutual TLS, and turns ACLs on. Clients
-     * then log in with user and password unless {@code listeners(…)} says otherwise.
+     * Encrypts and authenticates all connections between brokers and controllers with mutual TLS, and turns on ACLs. Clients then log in
+     * with a user name and password, unless you define other listeners with {@code listeners(…)}.
      *
-     * <p>Caution: a cluster that runs without TLS gets it in {@linkplain #step steps}: brokers with and without it cannot talk to
-     * each other. {@code generate} and {@code helm upgrade} refuse anything else.
+     * <p>Caution: brokers with TLS cannot communicate with brokers without TLS. For a running cluster, turn on TLS in
+     * {@linkplain #step steps}. {@code generate} and {@code helm upgrade} refuse a change that skips these steps.
      */
     public Security certificates(Certificates certificates) {
         return Copy.withPresent(this, Security::certificates, certificates);
     }
 
     /**
-     * Replaces the administrators: {@code super.users} of brokers and controllers, where the cluster's own certificate comes first.
+     * Replaces the list of super users. ACLs do not restrict these users. The subject of the cluster's own certificate always remains a super user.
+     * Writes {@code super.users} on brokers and controllers.
      *
-     * @param principals subjects of client certificates as RFC 2253 writes them, such as {@code CN=ops}, or names of SCRAM users;
-     *     without {@code User:}. Those of a listener with another CA begin with its name: {@code partners:CN=ops}
+     * @param principals SCRAM user names, or subjects of client certificates in RFC 2253 format, such as {@code CN=ops}. Leave out the
+     *     prefix {@code User:}. For a listener with its own CA, put the listener's name first, as in {@code partners:CN=ops}.
      */
     public Security superUsers(String... principals) {
         return Copy.with(this, Security::superUsers, Arrays.asList(principals));
     }
 
     /**
-     * Whether clients may do only what ACLs allow, default: yes, as soon as there are certificates. Writes {@code
-     * authorizer.class.name}.
+     * Sets whether clients may do only what ACLs allow. By default, ACLs are on if the cluster has certificates. Writes
+     * {@code authorizer.class.name}.
      *
-     * <p>Caution: without ACLs, everybody who may connect can read, write and delete everything.
+     * <p>Caution: without ACLs, every client that can connect can read, write and delete everything.
      */
     public Security acls(boolean on) {
         return Copy.with(this, Security::acls, on);
     }
 
     /**
-     * A step of a cluster that runs without TLS, on its way to it. Until the last one, connections without TLS may still do everything, and
-     * clients find the listener without TLS unless {@code listeners(…)} has others.
+     * Turns on TLS for a running cluster in steps, without interrupting clients. Apply the description with {@link TlsStep#OFFERED}, then
+     * with {@link TlsStep#USED}, and finally without this option. After each step, wait until all pods have restarted.
+     *
+     * <p>Until you remove this option, connections without TLS keep full access. The default client listener also stays unencrypted, unless
+     * you replace it with {@code listeners(…)}.
      */
     public Security step(TlsStep step) {
         return Copy.withPresent(this, Security::step, step);
     }
 
     /**
-     * Takes over a running installation: its pods and those of this description use one listener between brokers, and log in to each other
-     * in one way. It goes with the last {@linkplain #step step} to TLS.
+     * Makes the new pods use the same inter-broker listener and logins as the installation that you take over. Remove this option in the
+     * last {@linkplain #step step} of turning on TLS.
      *
-     * <p>Caution: without it, old and new brokers copy nothing from each other in a rolling update.
+     * <p>Caution: without this option, old and new brokers cannot replicate from each other during the rolling update.
      */
     public Security inherited(Inherited inherited) {
         return Copy.withPresent(this, Security::inherited, inherited);

@@ -1,17 +1,17 @@
 package io.github.kafkak8s.model.listener;
 
 /**
- * How Kafka talks to who connects, as {@code listener.security.protocol.map} spells it.
+ * The security protocol of a listener, as named in {@code listener.security.protocol.map}.
  *
  * @see <a href="https://kafka.apache.org/documentation/#security_overview">Kafka: Security</a>
  */
 public enum SecurityProtocol {
-    /** Neither encrypted nor authenticated. */
+    /** Connections are neither encrypted nor authenticated. */
     PLAINTEXT,
-    /** Not encrypted, but with user and password: only as an installation before had it, see {@link Inherited}. */
+    /** Clients log in with a user name and password, without encryption. Only for a cluster that you take over, see {@link Inherited}. */
     SASL_PLAINTEXT,
-    /** TLS on both sides: clients have a certificate of their own. */
+    /** Connections use mutual TLS, so each client authenticates with its own certificate. */
     SSL,
-    /** TLS, and a login with user and password, or with a token. */
+    /** Connections use TLS, and clients log in with a password or a token. */
     SASL_SSL
 }

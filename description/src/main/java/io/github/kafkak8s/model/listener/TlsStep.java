@@ -1,13 +1,14 @@
 package io.github.kafkak8s.model.listener;
 
 /**
- * How a cluster that runs without TLS gets it while clients go on: apply a description with {@link #OFFERED}, then one with {@link
- * #USED}, then one without a step, each when all pods have restarted after the one before. In any other order, some pods would not
- * understand each other; {@code generate} and {@code helm upgrade} refuse it.
+ * The steps that turn on TLS for a running cluster without interrupting clients. Apply the description with {@link #OFFERED}, then with
+ * {@link #USED}, and finally without a step. After each step, wait until all pods have restarted.
+ *
+ * <p>In any other order, some pods could not connect to each other, so {@code generate} and {@code helm upgrade} refuse the change.
  */
 public enum TlsStep {
-    /** Brokers and controllers offer TLS at further ports, and go on without it. */
+    /** In the first step, brokers and controllers accept TLS on additional ports, but still connect to each other without TLS. */
     OFFERED,
-    /** Brokers and controllers use TLS, and still offer connections without it. */
+    /** In the second step, brokers and controllers connect to each other with TLS, but still accept connections without TLS. */
     USED
 }

@@ -6,13 +6,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Which access tokens brokers accept at a {@linkplain Listener#oauth listener for OAuth}: signed JSON Web Tokens of one issuer. Your OAuth server
- * shows its issuer and its keys as {@code issuer} and {@code jwks_uri} at {@code /.well-known/openid-configuration}.
+ * {@code Tokens} defines which access tokens an {@linkplain Listener#oauth OAuth listener} accepts. They must be signed JSON Web Tokens
+ * from a single issuer. To find the issuer and the URL of its keys, open {@code /.well-known/openid-configuration} on your OAuth server,
+ * and look for {@code issuer} and {@code jwks_uri}.
  *
- * @param issuer the claim {@code iss} of its tokens
- * @param jwks URL of the keys that it signs with
- * @param audience accepted values of the claim {@code aud}
- * @param principalClaim name of the claim with the user; absent for {@code sub}
+ * @param issuer the required value of the {@code iss} claim
+ * @param jwks the URL of the issuer's signing keys
+ * @param audience the accepted values of the {@code aud} claim
+ * @param principalClaim the claim that contains the user name; empty for {@code sub}
  * @see <a href="https://kafka.apache.org/documentation/#security_sasl_oauthbearer">Kafka: Authentication using SASL/OAUTHBEARER</a>
  */
 public record Tokens(String issuer, Optional<String> jwks, List<String> audience, Optional<String> principalClaim) {
@@ -21,42 +22,42 @@ public record Tokens(String issuer, Optional<String> jwks, List<String> audience
     }
 
     /**
-     * Tokens of an OAuth server. They also need {@link #jwks(String)} and {@link #audience(String...)}. Writes {@code
-     * sasl.oauthbearer.expected.issuer}.
+     * Accepts tokens from this issuer. You must also set {@link #jwks(String)} and {@link #audience(String...)}. Writes
+     * {@code sasl.oauthbearer.expected.issuer}.
      *
-     * @param issuer exactly as in the tokens, such as {@code https://login.example.com/realms/shop}
+     * @param issuer the issuer exactly as it appears in the tokens, such as {@code https://login.example.com/realms/shop}
      */
     public static Tokens issuedBy(String issuer) {
         return new Tokens(issuer, Optional.empty(), List.of(), Optional.empty());
     }
 
     /**
-     * The URL of the JSON Web Key Set, with which brokers check signatures. Writes {@code sasl.oauthbearer.jwks.endpoint.url}, and allows the URL
-     * with the system property {@code org.apache.kafka.sasl.oauthbearer.allowed.urls}.
+     * Sets the URL of the JSON Web Key Set that brokers use to verify token signatures. Writes {@code sasl.oauthbearer.jwks.endpoint.url},
+     * and adds the URL to the system property {@code org.apache.kafka.sasl.oauthbearer.allowed.urls}.
      *
-     * <p>Caution: with {@code http}, whoever can change this traffic can log in as any user.
+     * <p>Caution: with an {@code http} URL, anyone who can tamper with this traffic can log in as any user.
      *
-     * @param url such as {@code https://login.example.com/realms/shop/protocol/openid-connect/certs}
+     * @param url for example {@code https://login.example.com/realms/shop/protocol/openid-connect/certs}
      */
     public Tokens jwks(String url) {
         return Copy.withPresent(this, Tokens::jwks, url);
     }
 
     /**
-     * Replaces the audiences, of which a token must name at least one: tokens for other services are refused. Writes {@code
-     * sasl.oauthbearer.expected.audience}.
+     * Replaces the accepted audiences. A token must list at least one of them, so brokers reject tokens that were issued for other
+     * services. Writes {@code sasl.oauthbearer.expected.audience}.
      *
-     * @param accepted such as {@code kafka}
+     * @param accepted values of the {@code aud} claim, such as {@code kafka}
      */
     public Tokens audience(String... accepted) {
         return Copy.with(this, Tokens::audience, Arrays.asList(accepted));
     }
 
     /**
-     * The claim that names the user, default {@code sub}. In tokens of Keycloak, {@code sub} is a random id, and {@code azp} the name of the
-     * client. Writes {@code sasl.oauthbearer.sub.claim.name}.
+     * Sets the token claim that contains the user name. Default: {@code sub}. In Keycloak's tokens, {@code sub} is a random ID, and
+     * {@code azp} is the client's name. Writes {@code sasl.oauthbearer.sub.claim.name}.
      *
-     * <p>Caution: use a claim that people cannot choose themselves. Whoever has the name of a super user there may do everything.
+     * <p>Caution: choose a claim that users cannot set themselves. A token with a super user's name in this claim has full access.
      */
     public Tokens principalClaim(String name) {
         return Copy.withPresent(this, Tokens::principalClaim, name);

@@ -1,4 +1,4 @@
-/** Where clients connect, how they log in, and what encrypts it. */
+/** Listeners, client authentication, encryption, and access from outside Kubernetes. */
 @CheckReturnValue
 package io.github.kafkak8s.model.listener;
 

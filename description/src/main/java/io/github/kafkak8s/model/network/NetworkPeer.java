@@ -6,12 +6,13 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /**
- * Who may connect to a listener: one entry of {@code from} in the NetworkPolicy of the brokers. Either a
- * {@linkplain #cidr(String) range of addresses}, or pods by the labels of their namespace, their own, or both.
+ * A peer is a group of clients that may connect to a listener. It is either an {@linkplain #cidr(String) IP range}, or a set of pods
+ * selected by namespace, by pod labels, or by both. Each peer becomes one {@code from} entry in the brokers' NetworkPolicy.
  *
  * @param cidr {@code ipBlock.cidr}
- * @param namespaceLabels {@code namespaceSelector.matchLabels}, none for all namespaces; absent means the cluster's own one
- * @param podLabels {@code podSelector.matchLabels}; empty means all pods of the namespaces
+ * @param namespaceLabels {@code namespaceSelector.matchLabels}. An empty map selects all namespaces, and an empty {@code Optional} selects
+ *     the cluster's namespace.
+ * @param podLabels {@code podSelector.matchLabels}. An empty map selects all pods in the selected namespaces.
  * @see <a href="https://kubernetes.io/docs/concepts/services-networking/network-policies/#behavior-of-to-and-from-selectors">
  *     Kubernetes: Network Policies</a>
  */
@@ -25,7 +26,8 @@ public record NetworkPeer(
     }
 
     /**
-     * All pods of a namespace, by the label {@code kubernetes.io/metadata.name} that Kubernetes gives each namespace.
+     * Selects all pods in a namespace. The selector uses the label {@code kubernetes.io/metadata.name}, which Kubernetes sets on every
+     * namespace.
      *
      * @param name the namespace's name
      */
@@ -34,33 +36,34 @@ public record NetworkPeer(
                 Copy.plus("networkPeer.namespace", Collections.emptySortedMap(), "kubernetes.io/metadata.name", name));
     }
 
-    /** All pods of the Kubernetes cluster, or those with {@linkplain #podLabel a label}; no addresses outside of it. */
+    /** Selects all pods in all namespaces, but no addresses outside the Kubernetes cluster. To narrow the selection, add {@link #podLabel}. */
     public static NetworkPeer anyNamespace() {
         return inNamespaces(Collections.emptySortedMap());
     }
 
-    /** All pods of the Kafka cluster's own namespace. */
+    /** Selects all pods in the Kafka cluster's namespace. */
     public static NetworkPeer ownNamespace() {
         return new NetworkPeer(Optional.empty(), Optional.empty(), Collections.emptySortedMap());
     }
 
-    /** Pods with a label, in the Kafka cluster's own namespace. */
+    /** Selects the pods with this label in the Kafka cluster's namespace. */
     public static NetworkPeer pods(String label, String value) {
         return ownNamespace().podLabel(label, value);
     }
 
     /**
-     * A range of IPv4 or IPv6 addresses, for clients that are not pods.
+     * Selects a range of IPv4 or IPv6 addresses, for clients that are not pods.
      *
-     * <p>Caution: behind a NodePort or LoadBalancer, the policy may see the address of a node instead of the client's.
+     * <p>Caution: behind a {@code NodePort} or {@code LoadBalancer} Service, the NetworkPolicy may see a node's address instead of the
+     * client's address.
      *
-     * @param cidr first address and length of the prefix, e.g. {@code 10.20.0.0/16} or {@code 2001:db8::/32}
+     * @param cidr the range in CIDR notation, such as {@code 10.20.0.0/16} or {@code 2001:db8::/32}
      */
     public static NetworkPeer cidr(String cidr) {
         return Copy.withPresent(ownNamespace(), NetworkPeer::cidr, cidr);
     }
 
-    /** Narrows the peer to pods that have this label too. For pods only: addresses have no labels. */
+    /** Narrows the selection to pods that also have this label. You cannot use this option with an IP range. */
     public NetworkPeer podLabel(String label, String value) {
         return Copy.with(this, NetworkPeer::podLabels, Copy.plus("networkPeer.podLabel", podLabels, label, value));
     }

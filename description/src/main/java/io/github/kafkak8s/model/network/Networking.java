@@ -8,14 +8,15 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /**
- * How pods of the cluster are reached; for clients see {@link io.github.kafkak8s.model.listener.Listener}.
+ * {@code Networking} configures the cluster's DNS names, bootstrap Service and NetworkPolicies. To configure client connections, see
+ * {@link io.github.kafkak8s.model.listener.Listener}.
  *
  * @param clusterDomain the DNS domain of the Kubernetes cluster
- * @param bootstrapService name of the service that clients connect to first
- * @param bootstrapServiceType {@code spec.type} of that service
- * @param bootstrapServiceAnnotations annotations of that service
+ * @param bootstrapService the name of the Service that clients connect to first
+ * @param bootstrapServiceType {@code spec.type} of the bootstrap Service
+ * @param bootstrapServiceAnnotations the annotations of the bootstrap Service
  * @param networkPolicies whether NetworkPolicies are generated
- * @param defaultPeers who may connect to the listener that a description without listeners has; no peers for everyone
+ * @param defaultPeers the clients that may connect to the default listener; an empty list allows all clients
  */
 // ServiceType is for older descriptions, and programs of users cannot call Copy themselves.
 @SuppressWarnings({"deprecation", "InlineMeSuggester"})
@@ -31,7 +32,7 @@ public record Networking(
         defaultPeers = defaultPeers.map(peers -> Copy.of(peers));
     }
 
-    /** The defaults of each option. */
+    /** Returns the default networking options. */
     public static Networking standard() {
         return new Networking(
                 "cluster.local",
@@ -42,42 +43,47 @@ public record Networking(
                 Optional.empty());
     }
 
-    /** The DNS domain of the Kubernetes cluster, default {@code cluster.local}. Part of the addresses that brokers advertise. */
+    /** Sets the DNS domain of the Kubernetes cluster, which is part of the addresses that brokers advertise. Default: {@code cluster.local}. */
     public Networking clusterDomain(String clusterDomain) {
         return Copy.with(this, Networking::clusterDomain, clusterDomain);
     }
 
-    /** Name of the service that clients connect to first, default: cluster name and {@code -bootstrap}. */
+    /** Sets the name of the bootstrap Service, which clients connect to first. Default: the cluster name followed by {@code -bootstrap}. */
     public Networking bootstrapService(String name) {
         return Copy.withPresent(this, Networking::bootstrapService, name);
     }
 
-    /** Adds an annotation to the bootstrap service. */
+    /** Adds an annotation to the bootstrap Service. */
     public Networking bootstrapServiceAnnotation(String key, String value) {
         return bootstrapServiceAnnotations(
                 Copy.plus("networking.bootstrapServiceAnnotation", bootstrapServiceAnnotations, key, value));
     }
 
-    /** Replaces the annotations of the bootstrap service. */
+    /** Replaces the annotations of the bootstrap Service. */
     public Networking bootstrapServiceAnnotations(SortedMap<String, String> annotations) {
         return Copy.with(this, Networking::bootstrapServiceAnnotations, annotations);
     }
 
     /**
-     * Whether each role gets a NetworkPolicy (default: yes): listeners are open to their {@linkplain
-     * io.github.kafkak8s.model.listener.Listener#peers peers}, the ports of metrics and added containers to everyone, all others only to
-     * the cluster's own pods. It needs a network plugin that enforces policies.
+     * Sets whether NetworkPolicies are generated for the cluster's pods. Default: {@code true}. The policies take effect only if your
+     * network plugin enforces them. They allow these connections:
+     *
+     * <ul>
+     *   <li>Each listener accepts its {@linkplain io.github.kafkak8s.model.listener.Listener#peers peers}.
+     *   <li>Metrics ports and the ports of added containers accept all clients.
+     *   <li>All other ports accept only the Kafka cluster's own pods.
+     * </ul>
      */
     public Networking networkPolicies(boolean generate) {
         return Copy.with(this, Networking::networkPolicies, generate);
     }
 
     /**
-     * Replaces who may connect to the listener {@code client}, in addition to the cluster's own pods. An empty array
-     * is everyone.
+     * Replaces the list of clients that may connect to the {@code client} listener, in addition to the cluster's own pods. An empty array allows
+     * all clients.
      *
-     * @deprecated Name the peers of each listener: {@code listeners(Listener.plaintext("client", 9092).peers(…))} renders the same. See
-     *     {@link io.github.kafkak8s.model.listener.Listener#peers}.
+     * @deprecated Set the peers on each listener instead. {@code listeners(Listener.plaintext("client", 9092).peers(…))} generates the same
+     *     files. See {@link io.github.kafkak8s.model.listener.Listener#peers}.
      */
     @Deprecated
     public Networking clientPeers(NetworkPeer... peers) {
@@ -85,7 +91,7 @@ public record Networking(
     }
 
     /**
-     * What {@link #clientPeers(NetworkPeer...)} names; empty also where it was not called.
+     * Returns the peers that were set with {@link #clientPeers(NetworkPeer...)}, or an empty list if that option was not used.
      *
      * @deprecated See {@link io.github.kafkak8s.model.listener.Listener#peers()}.
      */
@@ -95,12 +101,12 @@ public record Networking(
     }
 
     /**
-     * The type of the bootstrap service, default {@link ServiceType#CLUSTER_IP}. With another type, everyone may connect to listeners that
-     * name no peers.
+     * Sets the type of the bootstrap Service. Default: {@link ServiceType#CLUSTER_IP}. With any other type, listeners without peers accept
+     * all clients.
      *
-     * @deprecated It serves only clients that resolve and reach the names of the brokers' pods. {@link
-     *     io.github.kafkak8s.model.listener.Access#loadBalancers} and {@link io.github.kafkak8s.model.listener.Access#nodePorts} give each
-     *     broker an address for clients from outside.
+     * @deprecated This option works only for clients that can resolve and reach the DNS names of the broker pods. For clients outside
+     *     Kubernetes, use {@link io.github.kafkak8s.model.listener.Access#loadBalancers} or
+     *     {@link io.github.kafkak8s.model.listener.Access#nodePorts}, which give each broker its own address.
      */
     @Deprecated
     public Networking bootstrapServiceType(ServiceType type) {

@@ -1,19 +1,19 @@
 package io.github.kafkak8s.model.network;
 
 /**
- * How the bootstrap service is published, as Kubernetes spells it.
+ * The Kubernetes type of the bootstrap Service.
  *
- * @deprecated Clients ask this service only once. Then they connect to the names of the brokers inside of the Kubernetes cluster. Give
- *     clients from outside a {@link io.github.kafkak8s.model.listener.Listener} with {@link
- *     io.github.kafkak8s.model.listener.Access#loadBalancers} or {@link io.github.kafkak8s.model.listener.Access#nodePorts}.
+ * @deprecated Clients use the bootstrap Service only for their first connection. They then connect to the brokers' DNS names inside
+ *     Kubernetes. For clients outside Kubernetes, add a {@link io.github.kafkak8s.model.listener.Listener} with
+ *     {@link io.github.kafkak8s.model.listener.Access#loadBalancers} or {@link io.github.kafkak8s.model.listener.Access#nodePorts}.
  */
 @Deprecated
 public enum ServiceType {
-    /** An address inside the Kubernetes cluster. */
+    /** The Service has an address inside the Kubernetes cluster. */
     CLUSTER_IP("ClusterIP"),
-    /** Also a port of every node, which Kubernetes picks. */
+    /** The Service is also exposed on every node, on a port that Kubernetes assigns. */
     NODE_PORT("NodePort"),
-    /** Also an address of the platform's load balancer. */
+    /** The Service is also exposed through the platform's load balancer. */
     LOAD_BALANCER("LoadBalancer");
 
     private final String text;

@@ -1,4 +1,4 @@
-/** How pods are reached. */
+/** DNS names, the bootstrap Service and NetworkPolicies. */
 @CheckReturnValue
 package io.github.kafkak8s.model.network;
 

@@ -7,16 +7,18 @@ import java.util.List;
 import java.util.SortedMap;
 
 /**
- * Where the pods of one role may run.
+ * {@code Placement} controls on which nodes the pods of one role run. The roles are brokers, controllers and ZooKeeper servers.
  *
- * @param separation pods of the role kept apart, brokers from those of all pools, for each topology. Writes {@code affinity.podAntiAffinity}
- * @param spread pods of the role spread evenly, brokers with those of all pools, for each topology. Writes {@code topologySpreadConstraints}
+ * @param separation for each topology, how strictly the role's pods are kept apart. Brokers of all pools count as one role. Writes
+ *     {@code affinity.podAntiAffinity}.
+ * @param spread for each topology, how strictly the role's pods are spread evenly. Brokers of all pools count as one role. Writes
+ *     {@code topologySpreadConstraints}.
  * @param nodeSelector node labels that must match exactly. Writes {@code nodeSelector}
- * @param requiredNodes what node labels must be, all of it. Writes {@code affinity.nodeAffinity.required…}
- * @param preferredNodes what node labels should be. Writes {@code affinity.nodeAffinity.preferred…}
+ * @param requiredNodes conditions on node labels that must all be met. Writes {@code affinity.nodeAffinity.required…}
+ * @param preferredNodes conditions on the labels of preferred nodes. Writes {@code affinity.nodeAffinity.preferred…}
  * @param tolerations taints that are tolerated. Writes {@code tolerations}
- * @param nearCoordination whether brokers look for the nodes of the ZooKeeper or controller pods
- * @param nearPods labels of pods in the same namespace whose nodes are preferred, e.g. of clients
+ * @param nearCoordination whether brokers prefer the nodes that run ZooKeeper or controller pods
+ * @param nearPods the labels of pods in the same namespace, such as clients, whose nodes are preferred
  */
 public record Placement(
         SortedMap<Topology, Strength> separation,
@@ -28,11 +30,11 @@ public record Placement(
         boolean nearCoordination,
         SortedMap<String, String> nearPods) {
 
-    /** Whether the scheduler must or should. */
+    /** Whether a placement rule is required or only preferred. */
     public enum Strength {
-        /** A pod that cannot be placed so stays {@code Pending}. */
+        /** If the scheduler cannot satisfy the rule, the pod stays {@code Pending}. */
         REQUIRED,
-        /** The scheduler tries. */
+        /** If the scheduler cannot satisfy the rule, it schedules the pod anyway. */
         PREFERRED
     }
 
@@ -46,7 +48,7 @@ public record Placement(
         nearPods = Copy.of(nearPods);
     }
 
-    /** No rules: the scheduler may put all pods on one node. */
+    /** Sets no placement rules, so the scheduler may put all pods on one node. */
     public static Placement anywhere() {
         return new Placement(
                 Collections.emptySortedMap(),
@@ -60,36 +62,37 @@ public record Placement(
     }
 
     /**
-     * Never two pods of the role in one {@code topology}.
+     * Requires the pods of the role to run on different nodes ({@link Topology#HOST}) or in different zones ({@link Topology#ZONE}).
      *
-     * <p>Caution: with fewer nodes (or zones) than pods, the last pods stay {@code Pending} for ever.
+     * <p>Caution: if there are fewer nodes or zones than pods, the remaining pods stay {@code Pending}.
      */
     public static Placement separate(Topology topology) {
         return anywhere().separation(topology, Strength.REQUIRED);
     }
 
-    /** Avoids two pods of the role in one {@code topology}, where possible. */
+    /** Tries to run the pods of the role on different nodes ({@link Topology#HOST}) or in different zones ({@link Topology#ZONE}). */
     public static Placement preferSeparate(Topology topology) {
         return anywhere().separation(topology, Strength.PREFERRED);
     }
 
-    /** Also keeps pods of the role apart in this topology. */
+    /** Adds a rule that keeps the pods of the role on different nodes ({@link Topology#HOST}) or in different zones ({@link Topology#ZONE}). */
     public Placement separation(Topology topology, Strength strength) {
         return separation(Copy.plus("separation", separation, topology, strength));
     }
 
-    /** Replaces how pods of the role are kept apart. */
+    /** Replaces all rules that keep the pods of the role apart. */
     public Placement separation(SortedMap<Topology, Strength> separation) {
         return Copy.with(this, Placement::separation, separation);
     }
 
-    /** Spreads the pods evenly ({@code maxSkew: 1}) where possible ({@code whenUnsatisfiable: ScheduleAnyway}). */
+    /** Spreads the pods evenly over nodes or zones if possible. Writes {@code maxSkew: 1} and {@code whenUnsatisfiable: ScheduleAnyway}. */
     public Placement spread(Topology topology) {
         return spread(topology, Strength.PREFERRED);
     }
 
     /**
-     * Spreads the pods evenly ({@code maxSkew: 1}). {@link Strength#REQUIRED} writes {@code DoNotSchedule}.
+     * Spreads the pods evenly over nodes or zones ({@code maxSkew: 1}). With {@link Strength#REQUIRED}, a pod stays {@code Pending} if it
+     * would make the spread uneven ({@code DoNotSchedule}).
      *
      * @see <a href="https://kubernetes.io/docs/concepts/scheduling-eviction/topology-spread-constraints/">Kubernetes:
      *     Pod Topology Spread Constraints</a>
@@ -98,49 +101,49 @@ public record Placement(
         return spread(Copy.plus("spread", spread, topology, strength));
     }
 
-    /** Replaces how pods of the role are spread. */
+    /** Replaces all rules that spread the pods of the role. */
     public Placement spread(SortedMap<Topology, Strength> spread) {
         return Copy.with(this, Placement::spread, spread);
     }
 
-    /** Only nodes with exactly this label. */
+    /** Runs the pods only on nodes that have this label and value. */
     public Placement onNodes(String label, String value) {
         return nodeSelector(Copy.plus("onNodes", nodeSelector, label, value));
     }
 
-    /** Replaces the labels that nodes must have. */
+    /** Replaces the labels that a node must have to run the pods. */
     public Placement nodeSelector(SortedMap<String, String> labels) {
         return Copy.with(this, Placement::nodeSelector, labels);
     }
 
-    /** Only nodes with such a label, in addition to what is already asked for. */
+    /** Runs the pods only on nodes that meet this condition. If you add several conditions, a node must meet all of them. */
     public Placement onNodes(NodeLabels labels) {
         return Copy.with(this, Placement::requiredNodes, Copy.plus(requiredNodes, labels));
     }
 
-    /** Prefers nodes with exactly this label. */
+    /** Prefers nodes that have this label and value. */
     public Placement preferNodes(String label, String value) {
         return preferNodes(NodeLabels.in(label, value));
     }
 
-    /** Prefers nodes with such a label. */
+    /** Prefers nodes that meet this condition. */
     public Placement preferNodes(NodeLabels labels) {
         return Copy.with(this, Placement::preferredNodes, Copy.plus(preferredNodes, labels));
     }
 
-    /** Adds a toleration. */
+    /** Adds a toleration, so that the pods can run on nodes with a matching taint. */
     public Placement tolerate(Toleration toleration) {
         return tolerations(Copy.plus(tolerations, toleration));
     }
 
     /**
-     * How long pods stay on a node that is not ready or cannot be reached, before Kubernetes gives them up. Kubernetes' own
-     * default is five minutes. Writes two {@code tolerations} with {@code tolerationSeconds}.
+     * Sets how long pods stay on a node that is not ready or unreachable before Kubernetes evicts them. The Kubernetes default is five
+     * minutes. Writes two {@code tolerations} with {@code tolerationSeconds}.
      *
-     * <p>Caution: with claims on disks of the node, or with emptyDir, a broker that is given up early starts without its
-     * records, or not at all; with a long period, the broker of a dead node is missing for as long.
+     * <p>Caution: with node-local disks or {@code emptyDir}, an evicted broker restarts without its records, or cannot restart at all. With
+     * a long period, a broker on a dead node stays down for that whole period.
      *
-     * @param period whole seconds
+     * @param period a whole number of seconds
      * @see <a
      *     href="https://kubernetes.io/docs/concepts/scheduling-eviction/taint-and-toleration/#taint-based-evictions">Kubernetes:
      *     Taint based Evictions</a>
@@ -150,27 +153,28 @@ public record Placement(
                 .tolerate(Toleration.exists("node.kubernetes.io/unreachable").evictAfter(period));
     }
 
-    /** Replaces the tolerations. */
+    /** Replaces all tolerations of the pods. */
     public Placement tolerations(List<Toleration> tolerations) {
         return Copy.with(this, Placement::tolerations, tolerations);
     }
 
     /**
-     * Prefers the nodes on which pods of the ZooKeeper ensemble or the KRaft quorum run, which saves network hops. Only for
-     * brokers, and only where the cluster has such pods. Writes {@code affinity.podAffinity.preferred…}.
+     * Prefers nodes that run the cluster's ZooKeeper or controller pods, which saves network hops. Applies only to brokers, and only if the
+     * cluster has such pods. Writes {@code affinity.podAffinity.preferred…}.
      *
-     * <p>Caution: it counts once for each such pod on a node, so that many of them outweigh {@link #preferSeparate}, but
-     * never {@link #separate}.
+     * <p>Caution: each ZooKeeper or controller pod on a node adds to the preference for that node. Many such pods can outweigh
+     * {@link #preferSeparate}, but never {@link #separate}.
      */
     public Placement preferCoordinationNodes() {
         return Copy.with(this, Placement::nearCoordination, true);
     }
 
     /**
-     * Prefers the nodes on which pods with this label run, e.g. clients, in the cluster's namespace. A pod must have all
-     * labels that are asked for. Writes {@code affinity.podAffinity.preferred…}.
+     * Prefers nodes that run pods with this label in the cluster's namespace, such as your clients. If you add several labels, a pod must
+     * have all of them. Writes {@code affinity.podAffinity.preferred…}.
      *
-     * <p>Caution: as with {@link #preferCoordinationNodes}, but weaker: a hundred such pods outweigh {@link #preferSeparate}.
+     * <p>Caution: each matching pod on a node adds to the preference for that node, though less than with {@link #preferCoordinationNodes}.
+     * A hundred matching pods outweigh {@link #preferSeparate}.
      */
     public Placement preferNodesOf(String podLabel, String value) {
         return Copy.with(this, Placement::nearPods, Copy.plus("preferNodesOf", nearPods, podLabel, value));

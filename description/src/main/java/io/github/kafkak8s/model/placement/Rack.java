@@ -4,7 +4,8 @@ import io.github.kafkak8s.model.pod.Image;
 import java.util.Optional;
 
 /**
- * Where a broker is, so that Kafka keeps the replicas of a partition apart. Writes {@code broker.rack}.
+ * A rack tells Kafka where a broker runs, usually in which zone. Kafka places the replicas of a partition in different racks. Writes
+ * {@code broker.rack}.
  *
  * @see <a href="https://cwiki.apache.org/confluence/display/KAFKA/KIP-36+Rack+aware+replica+assignment">KIP-36: Rack aware
  *     replica assignment</a>
@@ -12,22 +13,23 @@ import java.util.Optional;
 public sealed interface Rack {
 
     /**
-     * The same rack for all brokers of a pool.
+     * Assigns one fixed rack to all brokers of a pool.
      *
-     * <p>Caution: it is true only if they all run there. The default placement spreads them over zones: name the nodes with {@code
-     * Placement.onNodes}.
+     * <p>Caution: make sure that these brokers really run in that rack, by selecting its nodes with {@code Placement.onNodes}. The default
+     * placement spreads brokers over zones.
      *
-     * @param name any text, e.g. the name of a zone
+     * @param name any text, such as the name of a zone
      */
     static Fixed of(String name) {
         return new Fixed(name);
     }
 
     /**
-     * The zone of the node that the pod runs on, from Kubernetes 1.35, which gives pods the label {@code
-     * topology.kubernetes.io/zone} of their node. An environment variable has it, and {@code start.sh} writes the rack.
+     * Uses the zone of each broker's node as its rack. Requires Kubernetes 1.35 or newer, which copies the node's
+     * {@code topology.kubernetes.io/zone} label to the pod. The broker's {@code start.sh} reads the zone from an environment variable, and
+     * sets the rack.
      *
-     * <p>Caution: on a node without that label, the broker does not start.
+     * <p>Caution: a broker does not start on a node without this label.
      *
      * @see <a href="https://github.com/kubernetes/enhancements/issues/4742">KEP-4742</a>
      */
@@ -36,22 +38,22 @@ public sealed interface Rack {
     }
 
     /**
-     * The zone of the node that the pod runs on, before Kubernetes 1.35: an init container asks the API server for the
-     * node's label {@code topology.kubernetes.io/zone}. It has a token, and a ClusterRole that may read nodes; no other
-     * container has.
+     * Uses the zone of each broker's node as its rack, on Kubernetes versions before 1.35. An init container reads the node's
+     * {@code topology.kubernetes.io/zone} label from the API server. Only this container gets an API token, with a ClusterRole that allows
+     * reading nodes.
      *
-     * <p>Caution: on a node without that label, the broker does not start. Whoever applies the output must be allowed to make
-     * a ClusterRole.
+     * <p>Caution: a broker does not start on a node without this label. To apply the manifests or install the chart, you need permission to
+     * create a ClusterRole.
      *
-     * @param kubectl an image with {@code kubectl} and {@code /bin/sh}
+     * @param kubectl an image that contains {@code kubectl} and {@code /bin/sh}
      */
     static OfZone ofZone(Image kubectl) {
         return new OfZone(Optional.of(kubectl));
     }
 
-    /** A rack for all brokers of a pool. */
+    /** One fixed rack for all brokers of a pool. */
     record Fixed(String name) implements Rack {}
 
-    /** The zone of the node. */
+    /** A rack that is the zone of each broker's node. */
     record OfZone(Optional<Image> kubectl) implements Rack {}
 }

@@ -4,14 +4,14 @@ import io.github.kafkak8s.records.Copy;
 import java.util.Optional;
 
 /**
- * Objects of the Kubernetes cluster that say how pods are scheduled and run.
+ * The PriorityClass, scheduler and RuntimeClass of the pods.
  *
  * @param priority {@code priorityClassName}
  * @param scheduler {@code schedulerName}
  * @param runtime {@code runtimeClassName}
  */
 public record SchedulingClasses(Optional<String> priority, Optional<String> scheduler, Optional<String> runtime) {
-    /** The defaults of the Kubernetes cluster. */
+    /** Uses the defaults of the Kubernetes cluster. */
     public static SchedulingClasses standard() {
         return new SchedulingClasses(Optional.empty(), Optional.empty(), Optional.empty());
     }

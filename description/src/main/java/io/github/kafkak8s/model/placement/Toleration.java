@@ -6,22 +6,24 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Lets pods run on nodes that carry a taint. Writes one entry of {@code spec.tolerations}.
+ * A toleration allows pods to run on nodes with a matching taint. Each toleration becomes one entry of {@code spec.tolerations}.
  *
  * @param key the taint's key; empty for all taints
- * @param value the taint's value; absent tolerates every value ({@code operator: Exists})
- * @param effect which effect is tolerated; absent tolerates all
- * @param period how long a {@code NoExecute} taint is tolerated ({@code tolerationSeconds}, whole seconds); absent is
- *     for ever
+ * @param value the taint's value; empty to tolerate every value ({@code operator: Exists})
+ * @param effect the tolerated effect; empty to tolerate all effects
+ * @param period how long a {@code NoExecute} taint is tolerated, in whole seconds ({@code tolerationSeconds}); empty for no limit
  * @see <a href="https://kubernetes.io/docs/concepts/scheduling-eviction/taint-and-toleration/">Kubernetes: Taints and
  *     Tolerations</a>
  */
 public record Toleration(String key, Optional<String> value, Optional<Effect> effect, Optional<Duration> period) {
 
-    /** The effect of a taint, as Kubernetes spells it. */
+    /** The effect of a Kubernetes taint. */
     public enum Effect {
+        /** The taint keeps new pods off the node. */
         NO_SCHEDULE,
+        /** The taint keeps new pods off the node if possible. */
         PREFER_NO_SCHEDULE,
+        /** The taint keeps new pods off the node, and evicts running pods. */
         NO_EXECUTE;
 
         @Override
@@ -33,7 +35,8 @@ public record Toleration(String key, Optional<String> value, Optional<Effect> ef
     /**
      * Tolerates every taint.
      *
-     * <p>Caution: also those of nodes that are gone or drained, so that pods stay bound to them; limit it to an effect.
+     * <p>Caution: this includes the taints of failed and drained nodes, so pods stay bound to those nodes. To prevent this, limit the
+     * toleration to one {@link #effect}.
      */
     public static Toleration everything() {
         return exists("");
@@ -54,7 +57,7 @@ public record Toleration(String key, Optional<String> value, Optional<Effect> ef
         return Copy.withPresent(this, Toleration::effect, effect);
     }
 
-    /** Tolerates {@link Effect#NO_EXECUTE} for this long before the pod is evicted. */
+    /** Tolerates a taint with the effect {@link Effect#NO_EXECUTE} for this period. After that, Kubernetes evicts the pod. */
     public Toleration evictAfter(Duration period) {
         return Copy.withPresent(effect(Effect.NO_EXECUTE), Toleration::period, period);
     }

@@ -1,10 +1,13 @@
 package io.github.kafkak8s.model.placement;
 
-/** Where pods may be kept apart or together: the node label that {@code topologyKey} names. */
+/** The unit across which pods are separated or spread, either nodes or zones. It determines the node label in {@code topologyKey}. */
 public enum Topology {
-    /** One node. Writes {@code kubernetes.io/hostname}. */
+    /** Separates or spreads pods by node. Writes {@code kubernetes.io/hostname}. */
     HOST("kubernetes.io/hostname"),
-    /** One availability zone. Writes {@code topology.kubernetes.io/zone}; nodes without that label form no zone. */
+    /**
+     * Separates or spreads pods by availability zone. Writes {@code topology.kubernetes.io/zone}. Nodes without this label belong to no
+     * zone.
+     */
     ZONE("topology.kubernetes.io/zone");
 
     private final String key;

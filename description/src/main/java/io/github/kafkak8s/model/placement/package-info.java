@@ -1,4 +1,4 @@
-/** Where pods run. */
+/** The nodes, zones and racks in which pods run. */
 @CheckReturnValue
 package io.github.kafkak8s.model.placement;
 

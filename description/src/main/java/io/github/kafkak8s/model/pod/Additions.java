@@ -5,13 +5,14 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * What is added to pods, by features of the generator or by users, who set it through the methods of {@link Extensible}.
+ * The containers, volumes and ports that are added to pods, by you or by features of kafka-k8s. Set them with the methods of
+ * {@link Extensible}.
  *
- * @param containers further containers
- * @param initContainers containers that run before the others, in this order; the generator's own come first
- * @param volumes further volumes
- * @param mounts further mounts of the main container
- * @param ports further ports of the main container
+ * @param containers additional containers
+ * @param initContainers init containers, which run in this order after the generated init containers
+ * @param volumes additional volumes
+ * @param mounts additional mounts of the main container
+ * @param ports additional ports of the main container
  * @param hostAliases lines of {@code /etc/hosts}
  */
 public record Additions(
@@ -30,7 +31,7 @@ public record Additions(
         hostAliases = List.copyOf(hostAliases);
     }
 
-    /** Nothing. */
+    /** Adds nothing to the pods. */
     public static Additions none() {
         return new Additions(List.of(), List.of(), List.of(), List.of(), List.of(), List.of());
     }
@@ -40,7 +41,7 @@ public record Additions(
         return Copy.with(this, Additions::containers, Copy.plus(containers, container));
     }
 
-    /** Adds a container that runs before the others. */
+    /** Adds an init container. */
     public Additions initContainer(ExtraContainer container) {
         return Copy.with(this, Additions::initContainers, Copy.plus(initContainers, container));
     }
@@ -50,7 +51,7 @@ public record Additions(
         return Copy.with(this, Additions::containers, containers);
     }
 
-    /** Replaces the containers that run before the others. */
+    /** Replaces the init containers. */
     public Additions initContainers(List<ExtraContainer> initContainers) {
         return Copy.with(this, Additions::initContainers, initContainers);
     }
@@ -60,22 +61,22 @@ public record Additions(
         return Copy.with(this, Additions::volumes, Copy.plus(volumes, volume));
     }
 
-    /** Adds a mount of the main container. */
+    /** Adds a mount to the main container. */
     public Additions mount(Mount mount) {
         return Copy.with(this, Additions::mounts, Copy.plus(mounts, mount));
     }
 
-    /** Adds a port of the main container. */
+    /** Adds a port to the main container. */
     public Additions port(NamedPort port) {
         return Copy.with(this, Additions::ports, Copy.plus(ports, port));
     }
 
-    /** Adds a line of {@code /etc/hosts}. */
+    /** Adds a line to {@code /etc/hosts}. */
     public Additions hostAlias(HostAlias alias) {
         return Copy.with(this, Additions::hostAliases, Copy.plus(hostAliases, alias));
     }
 
-    /** These, then others. */
+    /** Returns these additions, followed by {@code others}. */
     public Additions and(Additions others) {
         return new Additions(
                 joined(containers, others.containers),

@@ -7,10 +7,10 @@ import java.util.Objects;
 import java.util.SortedMap;
 
 /**
- * Environment variables of a container.
+ * The environment variables of a container.
  *
  * @param variables values by name
- * @param references variables whose values come from elsewhere
+ * @param references variables whose values come from a pod field, a ConfigMap or a Secret
  * @param secrets names of Secrets whose keys become variables, in this order
  */
 public record Environment(
@@ -31,17 +31,17 @@ public record Environment(
         return variables(Copy.plus("env", variables, name, value));
     }
 
-    /** Adds a variable whose value comes from elsewhere. */
+    /** Adds a variable whose value comes from a pod field, a ConfigMap or a Secret. */
     public Environment with(String name, EnvironmentSource source) {
         return Copy.with(this, Environment::references, Copy.plus(references, new EnvironmentReference(name, source)));
     }
 
-    /** Makes each key of a Secret a variable. */
+    /** Exposes each key of a Secret as a variable. */
     public Environment withSecret(String secret) {
         return secrets(Copy.plus(secrets, Objects.requireNonNull(secret, "envFromSecret is null")));
     }
 
-    /** Replaces the variables with values. */
+    /** Replaces the variables that have literal values. */
     public Environment variables(SortedMap<String, String> variables) {
         return Copy.with(this, Environment::variables, variables);
     }

@@ -4,47 +4,50 @@ import java.util.Arrays;
 import java.util.function.UnaryOperator;
 
 /**
- * Pods to which users add containers, volumes and ports of their own.
+ * A group of pods to which you can add containers, volumes and ports.
  *
- * @param <G> the group of pods itself, so that its methods can be chained
+ * @param <G> the group's own type, so that calls can be chained
  */
 public interface Extensible<G> {
 
-    /** Changes what is added. */
+    /** Changes the containers, volumes, mounts, ports and host aliases that are added to the pods. */
     G additions(UnaryOperator<Additions> change);
 
     /**
-     * Adds a container to each pod. The pod is ready only while all its containers are ready.
+     * Adds a container to each pod. A pod is ready only while all its containers are ready.
      *
-     * <p>Caution: each pod of the group requests the CPU and memory of the container.
+     * <p>Caution: the container's CPU and memory requests are added to every pod of the group.
      */
     default G container(ExtraContainer container) {
         return additions(added -> added.container(container));
     }
 
-    /** Adds a container that runs to its end before the others start, after those already added. */
+    /**
+     * Adds an init container to each pod. Init containers run in the order in which you add them, and must finish before the other
+     * containers start.
+     */
     default G initContainer(ExtraContainer container) {
         return additions(added -> added.initContainer(container));
     }
 
-    /** Adds a volume to each pod. A container sees it where it mounts it, the main one through {@link #mount}. */
+    /** Adds a volume to each pod. A container can use the volume only if it mounts it. For the main container, use {@link #mount}. */
     default G volume(PodVolume volume) {
         return additions(added -> added.volume(volume));
     }
 
-    /** Mounts a volume that was {@linkplain #volume added} in the main container, for reading. */
+    /** Mounts an {@linkplain #volume added volume} read-only in the main container. */
     default G mount(String volume, String path) {
         return additions(added -> added.mount(new Mount(volume, path, true)));
     }
 
-    /** Mounts a volume that was {@linkplain #volume added} in the main container, for reading and writing. */
+    /** Mounts an {@linkplain #volume added volume} in the main container, with write access. */
     default G mountWritable(String volume, String path) {
         return additions(added -> added.mount(new Mount(volume, path, false)));
     }
 
     /**
-     * Adds a port to the main container, for what its image serves beside Kafka. Writes {@code ports} of the container and
-     * of the headless service; NetworkPolicies open it as they open the metrics port.
+     * Adds a port to the main container, for an image that serves something in addition to Kafka. Writes {@code ports} in the container and
+     * in the headless Service. NetworkPolicies allow the same clients on this port as on the metrics port.
      */
     default G port(String name, int number) {
         return additions(added -> added.port(new NamedPort(name, number)));

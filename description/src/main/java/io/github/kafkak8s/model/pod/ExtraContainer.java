@@ -5,13 +5,14 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * A further container of a pod, with the same restrictions as the generator's own: no privileges, a read-only root, and
- * no token of the API server unless it mounts one. What it writes goes to a volume that it mounts. It has no probes: Kubernetes restarts it when its process
- * ends, and counts it as ready while the process runs.
+ * An {@code ExtraContainer} is a container that you add to a pod. Like the generated containers, it has no privileges and a read-only root
+ * file system, so it can write only to mounted volumes. It has no token for the Kubernetes API unless you mount one.
+ *
+ * <p>The container has no probes. It is ready while its process runs, and Kubernetes restarts it when the process exits.
  *
  * @param name {@code name}
  * @param image {@code image}
- * @param command {@code command}; empty is the image's own
+ * @param command {@code command}; empty to use the image's entry point
  * @param args {@code args}
  * @param environment {@code env} and {@code envFrom}
  * @param ports {@code ports}
@@ -34,18 +35,18 @@ public record ExtraContainer(
         mounts = List.copyOf(mounts);
     }
 
-    /** A container that runs the command of its image. */
+    /** Defines a container that runs the default command of its image. */
     public static ExtraContainer of(String name, Image image, Resources resources) {
         return new ExtraContainer(
                 name, image, List.of(), List.of(), Environment.empty(), List.of(), List.of(), resources);
     }
 
-    /** Replaces the image. */
+    /** Replaces the container's image. */
     public ExtraContainer image(Image image) {
         return Copy.with(this, ExtraContainer::image, image);
     }
 
-    /** Replaces requests and limits. */
+    /** Replaces the container's resource requests and limits. */
     public ExtraContainer resources(Resources resources) {
         return Copy.with(this, ExtraContainer::resources, resources);
     }
@@ -65,32 +66,32 @@ public record ExtraContainer(
         return environment(environment.with(name, value));
     }
 
-    /** Adds an environment variable whose value comes from elsewhere. */
+    /** Adds an environment variable whose value comes from a pod field, a ConfigMap or a Secret. */
     public ExtraContainer env(String name, EnvironmentSource source) {
         return environment(environment.with(name, source));
     }
 
-    /** Makes each key of a Secret an environment variable. */
+    /** Exposes each key of a Secret as an environment variable. */
     public ExtraContainer envFromSecret(String secret) {
         return environment(environment.withSecret(secret));
     }
 
     /**
-     * Adds a port that it serves to others. Writes {@code ports} of the container and of the headless service; NetworkPolicies
-     * open it as they open the metrics port. A port that only the pod's own containers use need not be named.
+     * Adds a port that other pods can connect to. Writes {@code ports} in the container and in the headless Service. NetworkPolicies allow
+     * the same clients on this port as on the metrics port. You do not need to declare ports that are used only inside the pod.
      */
     public ExtraContainer port(String portName, int number) {
         return Copy.with(this, ExtraContainer::ports, Copy.plus(ports, new NamedPort(portName, number)));
     }
 
-    /** Mounts an added volume of the pod, for reading and writing. */
+    /** Mounts a volume that you added to the pod, with write access. */
     public ExtraContainer mount(String volume, String path) {
         return mount(new Mount(volume, path, false));
     }
 
     /**
-     * Mounts a volume of the pod for reading: an added one, or the generator's {@code config}, the files that the main
-     * container reads, or {@code data}.
+     * Mounts a volume of the pod read-only. You can mount a volume that you added, or the generated volumes {@code config} and
+     * {@code data}. The {@code config} volume contains the main container's configuration files.
      */
     public ExtraContainer mountReadOnly(String volume, String path) {
         return mount(new Mount(volume, path, true));

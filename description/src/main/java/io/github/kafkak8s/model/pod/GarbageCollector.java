@@ -6,13 +6,13 @@ package io.github.kafkak8s.model.pod;
  * @see <a href="https://docs.oracle.com/en/java/javase/21/gctuning/">Java: Garbage Collection Tuning</a>
  */
 public enum GarbageCollector {
-    /** Short pauses at high throughput: Kafka's own choice. */
+    /** Combines short pauses with high throughput. This is Kafka's default. */
     G1("-XX:+UseG1GC"),
-    /** Highest throughput, with pauses that grow with the heap. */
+    /** Has the highest throughput, but its pauses grow with the heap. */
     PARALLEL("-XX:+UseParallelGC"),
-    /** Least memory and one thread: for the smallest pods. */
+    /** Uses the least memory and a single thread, which suits the smallest pods. */
     SERIAL("-XX:+UseSerialGC"),
-    /** Pauses below a millisecond, for more CPU and memory. */
+    /** Keeps pauses below a millisecond, but needs more CPU and memory. */
     Z("-XX:+UseZGC");
 
     private final String option;
@@ -21,7 +21,7 @@ public enum GarbageCollector {
         this.option = option;
     }
 
-    /** The JVM's option that chooses it. */
+    /** The JVM option that selects this collector. */
     public String option() {
         return option;
     }

@@ -4,10 +4,10 @@ import io.github.kafkak8s.records.Copy;
 import java.util.List;
 
 /**
- * A line of the pod's {@code /etc/hosts}. Writes an entry of {@code hostAliases}.
+ * A line in the pod's {@code /etc/hosts}. Writes an entry of {@code hostAliases}.
  *
  * @param ip IPv4 or IPv6 address
- * @param hostnames names that resolve to it
+ * @param hostnames the names that resolve to this address
  */
 public record HostAlias(String ip, List<String> hostnames) {
     public HostAlias {

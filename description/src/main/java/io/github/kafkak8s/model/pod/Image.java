@@ -10,25 +10,28 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /**
- * A container image, and what must be known of it to mount volumes safely.
+ * An {@code Image} names a container image, and lists the paths that the image declares with {@code VOLUME} instructions.
  *
- * <p>Caution: a path that the image declares as a volume gets an anonymous, short-lived volume of its own unless a mount
- * has <em>exactly</em> that path. A claim mounted above it keeps nothing. The generator therefore covers each declared
- * path that is not used with an {@code emptyDir}, and a rule refuses a mount above one.
+ * <p>Caution: the container runtime puts a temporary volume on each {@code VOLUME} path, unless the pod mounts a volume at <em>exactly</em>
+ * that path. A PersistentVolumeClaim that is mounted at a parent directory would never receive the data. {@code generate} therefore refuses
+ * such a mount, and mounts an {@code emptyDir} at each unused {@code VOLUME} path.
  *
  * @param reference {@code image}: registry, repository and tag or digest, e.g. {@code docker.io/apache/kafka:4.3.1}
  * @param pullPolicy {@code imagePullPolicy}
  * @param volumes the absolute paths of the image's {@code VOLUME} instructions
- * @param scripts where Kafka's commands are; absent where that is {@code /opt/kafka/bin}, and for images without Kafka
+ * @param scripts the location of Kafka's commands; empty for {@code /opt/kafka/bin}, and for images without Kafka
  */
 public record Image(
         String reference, PullPolicy pullPolicy, SortedSet<String> volumes, Optional<KafkaScripts> scripts) {
     static final Pattern PATH = Pattern.compile("(/[A-Za-z0-9_][A-Za-z0-9._-]*)++");
 
-    /** When the kubelet asks the registry, as Kubernetes spells it. */
+    /** The Kubernetes {@code imagePullPolicy}, which determines when a node pulls the image. */
     public enum PullPolicy {
+        /** A node pulls the image only if it does not have the image yet. */
         IF_NOT_PRESENT,
+        /** A node checks the registry each time it starts a container. */
         ALWAYS,
+        /** Nodes never pull the image, so it must already be on each node. */
         NEVER;
 
         @Override
@@ -38,10 +41,10 @@ public record Image(
     }
 
     /**
-     * Checks reference and paths.
+     * Checks the reference and the volume paths.
      *
-     * @throws IllegalArgumentException if one of them is malformed, or the reference names neither a digest nor a tag other than
-     *     {@code latest}: pods of one cluster could then run different images
+     * @throws IllegalArgumentException if the reference or a path is malformed, or if the reference has neither a digest nor a tag other
+     *     than {@code latest}. With such a reference, the pods of one cluster could run different images.
      */
     public Image {
         ImageReference parts = ImageReference.of(reference)
@@ -58,27 +61,31 @@ public record Image(
         for (String path : volumes) {
             if (!PATH.matcher(path).matches()) {
                 throw new IllegalArgumentException(
-                        "image: volume \"" + path + "\" is not an absolute path without \"..\" and a final slash");
+                        "image: volume \"" + path + "\" must be an absolute path without \"..\" or a trailing slash");
             }
         }
         volumes = Collections.unmodifiableSortedSet(new TreeSet<>(volumes));
     }
 
-    /** An image that declares no volumes, pulled if not present. */
+    /** Describes an image that declares no volumes. Nodes pull the image only if they do not have it yet. */
     public static Image of(String reference) {
         return new Image(reference, PullPolicy.IF_NOT_PRESENT, Collections.emptySortedSet(), Optional.empty());
     }
 
-    /** An image with the layout of {@code apache/kafka}: scripts in {@code /opt/kafka/bin} and its three volumes. */
+    /**
+     * Describes an image with the layout of {@code apache/kafka}, which has Kafka's scripts in {@code /opt/kafka/bin} and declares three
+     * volumes.
+     */
     public static Image kafka(String reference) {
         return of(reference).volumes("/etc/kafka/secrets", "/mnt/shared/config", "/var/lib/kafka/data");
     }
 
     /**
-     * An image with the layout of {@code confluentinc/cp-kafka}: commands without suffix in {@code /usr/bin}, and two volumes.
+     * Describes an image with the layout of {@code confluentinc/cp-kafka}, which has Kafka's commands in {@code /usr/bin}, without
+     * {@code .sh}, and declares two volumes.
      *
-     * <p>Caution: its tags are versions of Confluent Platform. The cluster's version is that of the Kafka inside: 3.9 in 7.9, 4.0
-     * in 8.0, 4.1 in 8.1.
+     * <p>Caution: the image's tags are Confluent Platform versions, but the cluster's version must be the Kafka version inside the image.
+     * Tag 7.9 contains Kafka 3.9, tag 8.0 contains Kafka 4.0, and tag 8.1 contains Kafka 4.1.
      *
      * @see <a href="https://docs.confluent.io/platform/current/installation/versions-interoperability.html">Confluent: Supported
      *     Versions</a>
@@ -90,31 +97,31 @@ public record Image(
                 .scripts(KafkaScripts.CONFLUENT);
     }
 
-    /** An image with the layout of the official {@code zookeeper} image and its three volumes. */
+    /** Describes an image with the layout of the official {@code zookeeper} image, which declares three volumes. */
     public static Image zooKeeper(String reference) {
         return of(reference).volumes("/data", "/datalog", "/logs");
     }
 
-    /** When nodes ask the registry, default {@link PullPolicy#IF_NOT_PRESENT}. Writes {@code imagePullPolicy}. */
+    /** Sets when nodes pull the image. Default: {@link PullPolicy#IF_NOT_PRESENT}. Writes {@code imagePullPolicy}. */
     public Image pullPolicy(PullPolicy pullPolicy) {
         return Copy.with(this, Image::pullPolicy, pullPolicy);
     }
 
-    /** Replaces the paths that the image's {@code VOLUME} instructions name. */
+    /** Replaces the list of paths that the image declares with {@code VOLUME} instructions. */
     public Image volumes(String... paths) {
         return Copy.with(this, Image::volumes, new TreeSet<>(List.of(paths)));
     }
 
-    /** Says where the image has Kafka's commands, unless it is {@code /opt/kafka/bin}. */
+    /** Sets the location of Kafka's commands in the image. Default: {@code /opt/kafka/bin}. */
     public Image scripts(KafkaScripts scripts) {
         return Copy.withPresent(this, Image::scripts, scripts);
     }
 
     /**
-     * Adds a digest, or replaces it. With one, nodes pull exactly that image, whatever its tag says.
+     * Pins the image to a digest, replacing any previous digest. Nodes then pull exactly this image, regardless of the tag.
      *
-     * @param digest {@code sha256:} and 64 hexadecimal digits
-     * @throws IllegalArgumentException if it is not one
+     * @param digest {@code sha256:} followed by 64 hexadecimal digits
+     * @throws IllegalArgumentException if the digest is malformed
      */
     public Image digest(String digest) {
         return reference(parts().digest(digest).toString());
@@ -125,7 +132,7 @@ public record Image(
         return ImageReference.of(reference).orElseThrow();
     }
 
-    /** The same image by another name, e.g. in a mirror. */
+    /** Replaces the image's reference and keeps its other properties, for example to pull the image from a mirror. */
     public Image reference(String reference) {
         return Copy.with(this, Image::reference, reference);
     }

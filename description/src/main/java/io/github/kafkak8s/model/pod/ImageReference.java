@@ -5,20 +5,20 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * The parts of an image's reference; those that it lacks are empty. The patterns are without anchors and look-around, so that
- * a chart's schema can use them, too.
+ * The registry, repository, tag and digest of an image reference. Missing parts are empty strings. The patterns use no anchors or
+ * lookarounds, so that a chart's schema can also use them.
  *
  * @param registry host of the registry, with its port
  * @param repository path in the registry
- * @param tag what follows {@code :}
- * @param digest what follows {@code @}
+ * @param tag the part after {@code :}
+ * @param digest the part after {@code @}
  * @see <a href="https://github.com/distribution/reference/blob/main/reference.go">Grammar of references</a>
  */
 public record ImageReference(String registry, String repository, String tag, String digest) {
     private static final String LABEL = "[A-Za-z0-9]([A-Za-z0-9-]*[A-Za-z0-9])?";
     private static final String PORT = ":[0-9]{1,5}";
 
-    /** A host. Without a dot or a port it would be taken for the first part of the repository. */
+    /** The pattern of a registry host. A name without a dot or a port would be read as the first part of the repository. */
     public static final String REGISTRY = "localhost|" + LABEL + "(\\." + LABEL + ")+|" + LABEL + "(\\." + LABEL + ")*"
             + PORT + "|\\[[0-9A-Fa-f:]+](" + PORT + ")?";
 
@@ -38,7 +38,7 @@ public record ImageReference(String registry, String repository, String tag, Str
     private static final Pattern WHOLE_TAG = Pattern.compile("(" + TAG + ")?");
     private static final Pattern WHOLE_DIGEST = Pattern.compile(DIGEST + "?");
 
-    /** The parts of a text, or nothing if it is not a reference. */
+    /** Parses an image reference. The result is empty if the text is not a valid reference. */
     public static Optional<ImageReference> of(String text) {
         int at = text.indexOf('@');
         String name = at < 0 ? text : text.substring(0, at);
@@ -54,7 +54,7 @@ public record ImageReference(String registry, String repository, String tag, Str
         return parts.isValid() && parts.toString().equals(text) ? Optional.of(parts) : Optional.empty();
     }
 
-    /** Sets the registry; an empty one leaves it to the node. */
+    /** Sets the registry. If it is empty, each node uses its default registry. */
     public ImageReference registry(String registry) {
         return Copy.with(this, ImageReference::registry, registry);
     }

@@ -8,12 +8,12 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /**
- * The Java virtual machine of the main container.
+ * The heap, garbage collector and other JVM options of the main container.
  *
- * @param heap {@code -Xms} and {@code -Xmx}; absent is a share of the memory
- * @param heapPercent that share, in percent
- * @param collector the garbage collector; absent is that of the image's own scripts
- * @param options further options, in this order
+ * @param heap {@code -Xms} and {@code -Xmx}; empty to use {@code heapPercent}
+ * @param heapPercent the heap size as a percentage of the container's memory
+ * @param collector the garbage collector; empty to leave the choice to the image's scripts
+ * @param options additional JVM options, in this order
  * @param systemProperties {@code -Dkey=value}
  */
 public record Jvm(
@@ -27,23 +27,23 @@ public record Jvm(
         if (heapPercent < 1 || heapPercent > 90) {
             throw new IllegalArgumentException(
                     "heapPercent: " + heapPercent
-                            + " is not from 1 to 90; the JVM needs memory beside its heap, and Kafka half of it for the page cache");
+                            + " must be from 1 to 90. The JVM needs memory outside its heap, and Kafka needs half of the memory for the page cache");
         }
         options = List.copyOf(options);
         systemProperties = Copy.of(systemProperties);
     }
 
-    /** Half of the memory as heap, the rest as the image's own scripts have it. */
+    /** Uses half of the container's memory for the heap, and leaves all other options to the image's scripts. */
     public static Jvm standard() {
         return new Jvm(Optional.empty(), 50, Optional.empty(), List.of(), Collections.emptySortedMap());
     }
 
-    /** Sets the size of the heap, or takes it back, so that it follows from the memory. */
+    /** Sets a fixed heap size. Pass an empty {@code Optional} to derive the heap size from the container's memory again. */
     public Jvm heap(Optional<Size> heap) {
         return Copy.with(this, Jvm::heap, heap);
     }
 
-    /** Sets the share of the memory that is heap. */
+    /** Sets the heap size as a percentage of the container's memory. */
     public Jvm heapPercent(int percent) {
         return Copy.with(this, Jvm::heapPercent, percent);
     }

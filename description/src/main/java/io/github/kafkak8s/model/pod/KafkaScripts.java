@@ -4,39 +4,39 @@ import java.util.Objects;
 import java.util.regex.Pattern;
 
 /**
- * Where an image has Kafka's commands.
+ * The location of Kafka's commands in an image.
  *
- * @param folder absolute path of their folder, e.g. {@code /opt/kafka/bin}
- * @param suffix what follows their names, {@code .sh} or nothing
+ * @param folder the absolute path of the folder with the commands, such as {@code /opt/kafka/bin}
+ * @param suffix the suffix of the command names, either {@code .sh} or an empty string
  */
 public record KafkaScripts(String folder, String suffix) {
     private static final Pattern SUFFIX = Pattern.compile("[A-Za-z0-9._-]*");
 
-    /** Those of {@code apache/kafka}. */
+    /** The location of Kafka's commands in the {@code apache/kafka} image. */
     public static final KafkaScripts APACHE = new KafkaScripts("/opt/kafka/bin", ".sh");
 
-    /** Those of {@code confluentinc/cp-kafka}. */
+    /** The location of Kafka's commands in the {@code confluentinc/cp-kafka} image. */
     public static final KafkaScripts CONFLUENT = new KafkaScripts("/usr/bin", "");
 
     /**
-     * Checks what start scripts write without quotes.
+     * Checks the folder and the suffix, because the generated start scripts use them without quotes.
      *
-     * @throws IllegalArgumentException if the folder is not an absolute path, or the suffix cannot end a file name
+     * @throws IllegalArgumentException if the folder is not an absolute path, or the suffix is not valid in a file name
      */
     public KafkaScripts {
         Objects.requireNonNull(folder, "image.scripts.folder is null");
         Objects.requireNonNull(suffix, "image.scripts.suffix is null");
         if (!Image.PATH.matcher(folder).matches()) {
             throw new IllegalArgumentException("image.scripts: \"" + folder
-                    + "\" is not an absolute path without \"..\" and a final slash; write e.g. /opt/kafka/bin");
+                    + "\" must be an absolute path without \"..\" or a trailing slash; write e.g. /opt/kafka/bin");
         }
         if (!SUFFIX.matcher(suffix).matches()) {
             throw new IllegalArgumentException(
-                    "image.scripts: \"" + suffix + "\" is not the end of a file name; write .sh, or nothing");
+                    "image.scripts: \"" + suffix + "\" is not a valid file name suffix; write .sh or an empty string");
         }
     }
 
-    /** The path of a command, e.g. of {@code kafka-storage}. */
+    /** Returns the path of a command, such as {@code kafka-storage}. */
     public String path(String command) {
         return folder + "/" + command + suffix;
     }

@@ -1,4 +1,4 @@
 package io.github.kafkak8s.model.pod;
 
-/** Where a container sees a volume. Writes an entry of {@code volumeMounts}. */
+/** The path at which a container mounts a volume. Writes an entry of {@code volumeMounts}. */
 public record Mount(String volume, String path, boolean readOnly) {}

@@ -2,56 +2,61 @@ package io.github.kafkak8s.model.pod;
 
 import io.github.kafkak8s.model.unit.Size;
 
-/** A further volume of a pod. Writes an entry of {@code volumes}. */
+/** A {@code PodVolume} is a volume that you add to a pod. Each one becomes an entry of {@code volumes}. */
 public sealed interface PodVolume {
-    /** Where client libraries of Kubernetes look for a token: mount {@link #serviceAccountToken} here. */
+    /** The path at which Kubernetes client libraries look for a token. Mount the {@link #serviceAccountToken} volume at this path. */
     String TOKEN_DIR = "/var/run/secrets/kubernetes.io/serviceaccount";
 
-    /** {@code name}: what mounts refer to. */
+    /** The volume's name, which mounts refer to. */
     String name();
 
-    /** A directory that lives as long as the pod; the kubelet evicts the pod that exceeds the limit. */
+    /** Defines a temporary directory that is deleted with the pod. If the directory exceeds {@code sizeLimit}, the kubelet evicts the pod. */
     static Scratch emptyDir(String name, Size sizeLimit) {
         return new Scratch(name, sizeLimit);
     }
 
-    /** The keys of a ConfigMap in the cluster's namespace, as files. Without it no pod starts. */
+    /** Provides the keys of a ConfigMap as files. The ConfigMap must exist in the cluster's namespace, or the pods do not start. */
     static OfConfigMap configMap(String name, String configMap) {
         return new OfConfigMap(name, configMap);
     }
 
-    /** The keys of a Secret in the cluster's namespace, as files. Without it no pod starts. */
+    /** Provides the keys of a Secret as files. The Secret must exist in the cluster's namespace, or the pods do not start. */
     static OfSecret secret(String name, String secret) {
         return new OfSecret(name, secret);
     }
 
-    /** A claim in the cluster's namespace that all pods of the group mount: {@code ReadOnlyMany} or {@code ReadWriteMany}. */
+    /**
+     * Provides an existing PersistentVolumeClaim from the cluster's namespace. All pods of the group share this claim, so its access mode
+     * must be {@code ReadOnlyMany} or {@code ReadWriteMany}.
+     */
     static OfClaim claim(String name, String claim) {
         return new OfClaim(name, claim);
     }
 
     /**
-     * A token of the pods' ServiceAccount for the API server, with the server's certificate and the namespace; mount it at
-     * {@link #TOKEN_DIR}. An annotation can also name the volume for a container that is injected. Writes a {@code projected}
-     * volume. Only containers that mount it can ask the API server, and what they may do there is up to your RoleBindings. The
-     * kubelet renews the token, which is valid for ten minutes.
+     * Provides a Kubernetes API token for the pods' ServiceAccount, together with the API server's certificate and the namespace. Mount the
+     * volume at {@link #TOKEN_DIR}. If another tool injects a container, you can refer to this volume in that tool's annotation. Writes a
+     * {@code projected} volume.
+     *
+     * <p>Only containers that mount the volume can call the API server, and your RoleBindings determine their permissions. The token is
+     * valid for ten minutes, and the kubelet renews it.
      */
     static OfToken serviceAccountToken(String name) {
         return new OfToken(name);
     }
 
-    /** An {@code emptyDir}. */
+    /** An {@code emptyDir} volume. */
     record Scratch(String name, Size sizeLimit) implements PodVolume {}
 
-    /** A ConfigMap. */
+    /** A volume with the keys of a ConfigMap. */
     record OfConfigMap(String name, String configMap) implements PodVolume {}
 
-    /** A Secret. */
+    /** A volume with the keys of a Secret. */
     record OfSecret(String name, String secret) implements PodVolume {}
 
-    /** A claim. */
+    /** A volume from an existing PersistentVolumeClaim. */
     record OfClaim(String name, String claim) implements PodVolume {}
 
-    /** A token of the pods' ServiceAccount. */
+    /** A volume with a token for the pods' ServiceAccount. */
     record OfToken(String name) implements PodVolume {}
 }

@@ -1,4 +1,4 @@
-/** What every pod of a cluster can be told: image, resources, storage and placement. */
+/** Options for the cluster's pods: images, resources, the JVM, environment variables, and additional containers and volumes. */
 @CheckReturnValue
 package io.github.kafkak8s.model.pod;
 

@@ -11,16 +11,19 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * A client of the cluster that runs in its namespace, where its Secret is. It gets a user, the least rights for what it does, and the Secret
- * {@code NAME-kafka-credentials}: mount it, and start Kafka's clients with its {@code client.properties}. Other clients find
- * {@code bootstrap.servers}, {@code user}, {@code password} and {@code ca.crt} there.
+ * An application is a Kafka client that runs in the cluster's namespace. Each application gets a Secret named
+ * {@code NAME-kafka-credentials}. If the cluster has certificates, the application also gets a user with the minimum permissions that it
+ * needs.
  *
- * @param name of the user, and what the Secret's name begins with
- * @param listener where it connects; absent for the first one inside Kubernetes
- * @param uses what it may use of each kind: names, or prefixes that end in {@code *}
- * @param secret name of its Secret; absent for {@code NAME-kafka-credentials}
- * @param passwordSecret an existing Secret with its password
- * @param subject of a certificate that it has from elsewhere
+ * <p>Mount the Secret, and pass its {@code client.properties} file to Kafka's Java clients. Other clients can read the Secret's keys
+ * {@code bootstrap.servers}, {@code user}, {@code password} and {@code ca.crt}.
+ *
+ * @param name the user name, which is also the prefix of the Secret's name
+ * @param listener the listener that the application connects to; empty for the first listener inside Kubernetes
+ * @param uses for each kind of access, the allowed names, or prefixes that end in {@code *}
+ * @param secret the name of the application's Secret; empty for {@code NAME-kafka-credentials}
+ * @param passwordSecret an existing Secret with the application's password
+ * @param subject the subject of a client certificate that you provide yourself
  */
 public record Application(
         String name,
@@ -30,19 +33,19 @@ public record Application(
         Optional<String> passwordSecret,
         Optional<String> subject) {
 
-    /** What ACLs of an application are about. */
+    /** The kinds of access that an application's ACLs grant. */
     public enum Use {
-        /** Topics that it reads. */
+        /** The topics that the application consumes from. */
         CONSUMES("consumes"),
-        /** Topics that it writes. */
+        /** The topics that the application produces to. */
         PRODUCES("produces"),
-        /** Topics and consumer groups that it sees. */
+        /** The topics and consumer groups that the application can describe. */
         DESCRIBES("describes"),
-        /** Topics with which it may do everything. */
+        /** The topics to which the application has full access. */
         OWNS("owns"),
-        /** Its consumer groups. */
+        /** The application's consumer groups. */
         GROUPS("groups"),
-        /** The transactional ids of its producers. */
+        /** The transactional IDs of the application's producers. */
         TRANSACTIONAL_IDS("transactionalIds");
 
         private final String method;
@@ -51,7 +54,7 @@ public record Application(
             this.method = method;
         }
 
-        /** The method that sets it. */
+        /** The name of the option that grants this kind of access. */
         @Override
         public String toString() {
             return method;
@@ -65,51 +68,61 @@ public record Application(
     }
 
     /**
-     * An application without any rights.
+     * Defines an application that has no permissions yet.
      *
-     * @param name lower-case letters, digits and {@code -}, first a letter
+     * @param name lower-case letters, digits and {@code -}, starting with a letter
      */
     public static Application named(String name) {
         return new Application(name, Optional.empty(), Map.of(), Optional.empty(), Optional.empty(), Optional.empty());
     }
 
-    /** Replaces the topics that it reads. Makes ACLs for {@code Read} and {@code Describe}, also of its consumer groups. */
+    /**
+     * Replaces the list of topics that the application may consume from. The Job creates {@code Read} and {@code Describe} ACLs for these topics
+     * and for the application's consumer groups.
+     */
     public Application consumes(String... topics) {
         return with(Use.CONSUMES, topics);
     }
 
-    /** Replaces the topics that it writes. Makes ACLs for {@code Write} and {@code Describe}. */
+    /** Replaces the list of topics that the application may produce to. The Job creates {@code Write} and {@code Describe} ACLs for these topics. */
     public Application produces(String... topics) {
         return with(Use.PRODUCES, topics);
     }
 
     /**
-     * Replaces the topics whose offsets and settings it sees, without reading records, and the consumer groups whose members and offsets it
-     * sees: for programs that watch. Makes ACLs for {@code Describe} and {@code DescribeConfigs}; {@code *} is all of them, and the cluster.
+     * Replaces the list of topics and consumer groups that the application may inspect, for example as a monitoring tool. The application can see
+     * offsets, topic settings and group members, but cannot read records. The Job creates {@code Describe} and {@code DescribeConfigs}
+     * ACLs. The name {@code *} covers all topics, all groups and the cluster itself.
      */
     public Application describes(String... names) {
         return with(Use.DESCRIBES, names);
     }
 
     /**
-     * Replaces the topics with which it may do everything, also create and delete them: those that Kafka Streams and Kafka Connect make
-     * for themselves, such as {@code billing-*} of {@code application.id=billing}.
+     * Replaces the list of topics to which the application has full access, including creating and deleting them. Use this option for the internal
+     * topics of Kafka Streams and Kafka Connect. For example, {@code application.id=billing} needs {@code owns("billing-*")}.
      */
     public Application owns(String... topics) {
         return with(Use.OWNS, topics);
     }
 
-    /** Replaces its consumer groups. Default: if it consumes anything, one with its name. */
+    /**
+     * Replaces the list of consumer groups that the application may use. By default, an application that consumes or owns topics may use the group
+     * that has the application's name.
+     */
     public Application groups(String... groups) {
         return with(Use.GROUPS, groups);
     }
 
-    /** Replaces the {@code transactional.id} of its producers. Exactly-once processing needs them. */
+    /**
+     * Replaces the values of {@code transactional.id} that the application's producers may use. Exactly-once processing requires this
+     * option.
+     */
     public Application transactionalIds(String... ids) {
         return with(Use.TRANSACTIONAL_IDS, ids);
     }
 
-    /** What it may use of one kind, with defaults. */
+    /** Returns the names that the application may use for one kind of access, including defaults. */
     public SortedSet<String> uses(Use use) {
         SortedSet<String> own = uses.get(use);
         if (own != null) {
@@ -119,33 +132,36 @@ public record Application(
         return consumer ? new TreeSet<>(Arrays.asList(name)) : Collections.emptySortedSet();
     }
 
-    /** Where it connects, by the name of a listener. Default: the first one inside Kubernetes, with a login if there are ACLs. */
+    /**
+     * Sets the listener that the application connects to. Default: the first listener that is not exposed outside Kubernetes. In a cluster
+     * with ACLs, listeners with a login take precedence.
+     */
     public Application listener(String name) {
         return Copy.withPresent(this, Application::listener, name);
     }
 
     /**
-     * Another name of its Secret, where two clusters of one namespace have an application of this name. Default: {@code
-     * NAME-kafka-credentials}.
+     * Sets the name of the application's Secret. Use this option if two clusters in one namespace have applications with the same name.
+     * Default: {@code NAME-kafka-credentials}.
      */
     public Application secret(String name) {
         return Copy.withPresent(this, Application::secret, name);
     }
 
     /**
-     * An existing Secret whose key {@code password} it logs in with, e.g. from a vault. Default: the Job makes a password once, which
-     * nobody ever sees, and never changes it.
+     * Takes the application's password from the key {@code password} of an existing Secret, for example a Secret that is synced from a
+     * vault. By default, the Job generates a password once, and never displays or changes it.
      *
-     * <p>Caution: after a change there, run the Job again, and restart the application.
+     * <p>Caution: after you change the password in this Secret, run the Job again, and then restart the application.
      */
     public Application passwordSecret(String secret) {
         return Copy.withPresent(this, Application::passwordSecret, secret);
     }
 
     /**
-     * The subject of a certificate that it has from elsewhere, as RFC 2253 writes it: {@code CN=billing,O=shop}. Only for listeners with
-     * {@linkplain io.github.kafkak8s.model.listener.Listener#mutualTls mutual TLS}. Default: cert-manager makes the certificate, if it
-     * makes those of the listener.
+     * Declares the subject of a client certificate that you provide yourself, in RFC 2253 format, such as {@code CN=billing,O=shop}.
+     * Applies only to listeners with {@linkplain io.github.kafkak8s.model.listener.Listener#mutualTls mutual TLS}. By default, cert-manager
+     * issues the application's certificate, provided that it also issues the listener's certificate.
      */
     public Application subject(String subject) {
         return Copy.withPresent(this, Application::subject, subject);

@@ -7,49 +7,59 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
-/** Topics, applications, monitoring and companions of a cluster. */
+/** The options of a cluster for topics, applications, monitoring and companions. */
 public interface ClusterUse {
-    /** What a Job makes of the running cluster. */
+    /** Returns the topics, applications and other options that a Job applies to the running cluster. */
     Provisioning provisioning();
 
-    /** What Prometheus and Grafana know of the cluster. */
+    /** Returns the options for Prometheus and Grafana. */
     Monitoring monitoring();
 
-    /** The programs that run with the cluster. */
+    /** Returns the companions, which are the programs deployed with the cluster. */
     List<Companion<?>> companions();
 
-    /** Changes what a Job makes of the running cluster: {@code provisioning(p -> p.verification("0 6 * * *"))}. */
+    /**
+     * Changes the options of the Job that manages topics and applications, for example
+     * {@code provisioning(p -> p.verification("0 6 * * *"))}.
+     */
     KafkaCluster provisioning(UnaryOperator<Provisioning> change);
 
-    /** Changes what Prometheus and Grafana know: {@code monitoring(m -> m.podMonitor().alerts().dashboard())}. Default: nothing. */
+    /**
+     * Configures scraping, alerts and a dashboard for Prometheus and Grafana, for example
+     * {@code monitoring(m -> m.podMonitor().alerts().dashboard())}. By default, all of these are off.
+     */
     KafkaCluster monitoring(UnaryOperator<Monitoring> change);
 
-    /** Replaces the programs that run with the cluster. */
+    /** Replaces the list of companions. A companion is a program deployed with the cluster. */
     KafkaCluster companions(List<Companion<?>> companions);
 
     /**
-     * Replaces the topics that must exist. A Job makes them, whenever they change in the description: {@link Provisioning} has more,
-     * such as limits.
+     * Replaces the list of topics that must exist. A Job creates and updates the topics whenever you apply a change to them. {@link Provisioning}
+     * has more options, such as limits for topics.
      */
     default KafkaCluster topics(Topic... topics) {
         return provisioning(to -> to.topics(topics));
     }
 
-    /** Replaces the applications that use the cluster. The same Job makes their users, ACLs and Secrets. */
+    /**
+     * Replaces the list of applications that use the cluster. The Job that manages the topics also creates the applications' users, ACLs and
+     * Secrets.
+     */
     default KafkaCluster applications(Application... applications) {
         return provisioning(to -> to.applications(applications));
     }
 
     /**
-     * Replaces the programs that run with the cluster: {@code companions(KafkaExporter.standard())}. See the package {@code companion}.
+     * Replaces the list of companions, for example {@code companions(KafkaExporter.standard())}. A companion is a program that is deployed
+     * with the cluster. The package {@code companion} contains the built-in companions.
      *
-     * <p>Caution: those beside brokers restart the brokers when they change.
+     * <p>Caution: changing a companion that runs in the broker pods restarts the brokers.
      */
     default KafkaCluster companions(Companion<?>... companions) {
         return companions(Arrays.asList(companions));
     }
 
-    /** Changes each of the programs that run with the cluster: {@code companions(c -> c.image(…))}. */
+    /** Applies the same change to every companion, for example {@code companions(c -> c.image(…))}. */
     default KafkaCluster companions(UnaryOperator<Companion<?>> change) {
         return companions(companions().stream().<Companion<?>>map(change).toList());
     }

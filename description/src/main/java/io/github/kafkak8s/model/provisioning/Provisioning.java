@@ -8,14 +8,15 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /**
- * What a Job makes of a running cluster, each time that the description has changed.
+ * {@code Provisioning} configures the Job that manages topics, users and ACLs in the running cluster. The Job runs each time you apply a
+ * changed description.
  *
- * @param topics that must exist, or must not
- * @param applications with users, ACLs and Secrets
- * @param limits that all topics must keep
- * @param verification when to compare the cluster with the description, as a schedule of cron
- * @param testTopic where test clients write and read
- * @param rebalancing bytes per second that each broker may send, and receive, while replicas move; absent is that they never do
+ * @param topics the topics that must exist, or must be deleted
+ * @param applications the applications that get users, ACLs and Secrets
+ * @param limits the limits for all topics
+ * @param verification the cron schedule on which the cluster is compared with the description
+ * @param testTopic the topic that the test clients use
+ * @param rebalancing the bytes per second that each broker may send and receive to move replicas; empty if replicas are never moved
  */
 public record Provisioning(
         List<Topic> topics,
@@ -29,32 +30,35 @@ public record Provisioning(
         applications = List.copyOf(applications);
     }
 
-    /** Nothing, and no Job. */
+    /** Describes no topics, applications or rebalancing for the Job. This is the default. */
     public static Provisioning none() {
         return new Provisioning(
                 List.of(), List.of(), TopicLimits.none(), Optional.empty(), Optional.empty(), Optional.empty());
     }
 
-    /** Replaces the topics. What is left out stays in the cluster as it is; {@link Topic#deleted()} deletes. */
+    /**
+     * Replaces the list of topics that the Job manages. A topic that you leave out stays in the cluster unchanged. To delete a topic, use
+     * {@link Topic#deleted()}.
+     */
     public Provisioning topics(Topic... topics) {
         return Copy.with(this, Provisioning::topics, Arrays.asList(topics));
     }
 
-    /** Replaces the applications. One that is left out loses its user and its ACLs. */
+    /** Replaces the list of applications that the Job manages. If you remove an application from this list, the Job deletes its user and ACLs. */
     public Provisioning applications(Application... applications) {
         return Copy.with(this, Provisioning::applications, Arrays.asList(applications));
     }
 
-    /** Changes what all topics must keep: {@code limits(l -> l.partitions(60).retention(Duration.ofDays(30)))}. */
+    /** Changes the limits that apply to all topics, for example {@code limits(l -> l.partitions(60).retention(Duration.ofDays(30)))}. */
     public Provisioning limits(UnaryOperator<TopicLimits> change) {
         return Copy.with(this, Provisioning::limits, change.apply(limits));
     }
 
     /**
-     * Compares the cluster with the description regularly, without changing anything: the Job of the CronJob fails if they differ, and its
-     * log says where. Without a schedule, the CronJob is suspended, for Jobs that people start by hand.
+     * Runs a CronJob that compares the cluster with the description on a schedule, without changing anything. If they differ, the run
+     * fails, and its log lists the differences. Without this option, the CronJob is suspended, but you can still start a run manually.
      *
-     * @param schedule of cron, in the time zone of the Kubernetes cluster: {@code 0 6 * * *}
+     * @param schedule a cron expression in the time zone of the Kubernetes cluster, such as {@code 0 6 * * *}
      * @see <a href="https://kubernetes.io/docs/concepts/workloads/controllers/cron-jobs/#schedule-syntax">Kubernetes: CronJob</a>
      */
     public Provisioning verification(String schedule) {
@@ -62,24 +66,26 @@ public record Provisioning(
     }
 
     /**
-     * Adds a producer and a consumer that never stop, to see what clients notice while pods are deleted. Each logs once in a while how
-     * many records it wrote or read, how many are missing, and how long the longest break was.
+     * Adds a producer and a consumer that run continuously, so that you can see how deleting pods affects clients. Both regularly log how
+     * many records they produced or consumed, how many records are missing, and the longest interruption.
      *
-     * @param topic a described one, for this alone
+     * @param topic a topic from the description that no other client uses
      */
     public Provisioning testClients(String topic) {
         return Copy.withPresent(this, Provisioning::testTopic, topic);
     }
 
     /**
-     * Moves replicas whenever the description of the brokers changes: to new brokers, away from those that {@linkplain
-     * io.github.kafkak8s.model.Brokers#leaving leave}, and apart from each other by rack. A Job does it, one hundred partitions at a time, and
-     * goes on where it was if it is killed. It evens out the number of replicas and of leaders, not their bytes.
+     * Runs a Job that moves replicas whenever you change the description of the brokers. The Job fills new brokers, and empties the
+     * {@linkplain io.github.kafkak8s.model.Brokers#leaving brokers that you remove}. It also spreads each partition's replicas over racks.
      *
-     * <p>Caution: the first time, replicas of a cluster that was never balanced move, too.
+     * <p>The Job balances the number of replicas and leaders per broker, not the amount of data. It moves 100 partitions at a time, and
+     * resumes if it is interrupted.
      *
-     * @param bytesPerSecond what each broker may send, and receive. If clients write more, moves never end. Writes {@code
-     *     leader.replication.throttled.rate} and {@code follower.replication.throttled.rate}
+     * <p>Caution: if the cluster is already unbalanced, the first run also moves replicas between the existing brokers.
+     *
+     * @param bytesPerSecond the rate at which each broker may send and receive the moving replicas. If producers write faster than this,
+     *     the moves never finish. Writes {@code leader.replication.throttled.rate} and {@code follower.replication.throttled.rate}.
      */
     public Provisioning rebalancing(Size bytesPerSecond) {
         return Copy.withPresent(this, Provisioning::rebalancing, bytesPerSecond);

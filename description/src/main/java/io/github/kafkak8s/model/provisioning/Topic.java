@@ -9,15 +9,16 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /**
- * A topic as it must be. A Job creates it, adds partitions and changes settings, also those that somebody changed by hand. It never
- * takes away partitions, changes the number of replicas or deletes a topic that is not {@link #deleted()}.
+ * A {@code Topic} describes the desired state of a Kafka topic. A Job creates the topic, adds partitions and updates settings. It also
+ * reverts settings that were changed manually. The Job never removes partitions or changes the replication factor. It deletes a topic only
+ * if you mark the topic as {@link #deleted()}.
  *
- * @param name of the topic
- * @param partitions number of partitions; absent for the brokers' {@code num.partitions} when it is created
- * @param replicationFactor copies of each record; absent for the brokers' default when it is created
- * @param diskShare what all its partitions may take of a disk, in percent
- * @param config settings by key of topics
- * @param isDeleted whether it must not exist
+ * @param name the topic's name
+ * @param partitions the number of partitions; empty to create the topic with the brokers' {@code num.partitions}
+ * @param replicationFactor the number of replicas of each partition; empty to create the topic with the brokers' default
+ * @param diskShare the percentage of each disk that the topic may use
+ * @param config the topic's settings, by key
+ * @param isDeleted whether the topic must be deleted
  * @see <a href="https://kafka.apache.org/documentation/#topicconfigs">Kafka: Topic Configs</a>
  */
 public record Topic(
@@ -34,9 +35,9 @@ public record Topic(
     }
 
     /**
-     * A topic with the brokers' defaults.
+     * Defines a topic that uses the brokers' defaults.
      *
-     * @param name letters, digits, {@code .}, {@code _} and {@code -}, at most 249; {@code __} at the beginning is Kafka's own
+     * @param name at most 249 letters, digits, {@code .}, {@code _} and {@code -}. Names that start with {@code __} are reserved for Kafka.
      */
     public static Topic named(String name) {
         return new Topic(
@@ -44,71 +45,82 @@ public record Topic(
     }
 
     /**
-     * How many consumers of a group can share the work.
+     * Sets the number of partitions, which limits how many consumers in a group can share the work.
      *
-     * <p>Caution: more can be added to a topic that exists, and records with a key then go to other partitions than before. None can
-     * be taken away: the Job fails, and says so.
+     * <p>Caution: if you add partitions to an existing topic, records with a key can go to a different partition than before. You cannot
+     * remove partitions. If you lower the number, the Job fails with an explanation.
      */
     public Topic partitions(int partitions) {
         return Copy.withPresent(this, Topic::partitions, partitions);
     }
 
     /**
-     * Copies of each record. Leave it out where environments differ in size: the default is 3, or the number of brokers if less.
+     * Sets the number of replicas of each partition. Default: 3, or the number of brokers if there are fewer. If your environments have
+     * different numbers of brokers, keep the default.
      *
-     * <p>Caution: a topic that exists keeps its own: the Job fails, and names the tool that moves replicas.
+     * <p>Caution: the Job cannot change the replication factor of an existing topic. It fails instead, and its log names the tool that
+     * moves replicas.
      */
     public Topic replicationFactor(int copies) {
         return Copy.withPresent(this, Topic::replicationFactor, copies);
     }
 
-    /** How long records are kept, at most 100 years. Writes {@code retention.ms}, where {@code -1} is for ever. */
+    /**
+     * Sets how long Kafka keeps records, up to 100 years. Writes {@code retention.ms}. To keep records forever, use
+     * {@code config("retention.ms", "-1")}.
+     */
     public Topic retention(Duration retention) {
         if (retention.compareTo(LONGEST) > 0) {
             throw new IllegalArgumentException("topics[" + name + "].retention: " + retention
-                    + " is more than 100 years; for ever is config(\"retention.ms\", \"-1\")");
+                    + " is more than 100 years; to keep records forever, use config(\"retention.ms\", \"-1\")");
         }
         return config("retention.ms", Long.toString(retention.toMillis()));
     }
 
-    /** What each partition may keep, beside its newest segment. Writes {@code retention.bytes}. */
+    /** Limits the size of each partition, not counting its newest segment. Writes {@code retention.bytes}. */
     public Topic retentionPerPartition(Size size) {
         return config("retention.bytes", Long.toString(size.bytes()));
     }
 
     /**
-     * What all partitions of the topic may take of each disk, so that every environment keeps as much as its disks hold. Writes
-     * {@code retention.bytes} and {@code segment.bytes}: the share, divided by the number of partitions that one disk has if they are
-     * spread evenly.
+     * Limits the topic to a percentage of each broker's disk, so that retention scales with the disk size in every environment.
+     * {@code generate} divides this share by the number of the topic's partitions per disk, assuming an even spread. Writes
+     * {@code retention.bytes} and {@code segment.bytes}.
      *
-     * <p>Caution: Kafka looks for old segments every five minutes, and keeps deleted ones for a minute: leave room for what is written
-     * meanwhile.
+     * <p>Caution: Kafka checks for old segments only every five minutes, and keeps deleted segments for another minute. Leave room for the
+     * records that arrive in the meantime.
      *
-     * @param percent of the smallest volume of any broker, from 1 to 90
+     * @param percent a percentage of the smallest broker volume, from 1 to 90
      */
     public Topic diskShare(int percent) {
         return Copy.withPresent(this, Topic::diskShare, percent);
     }
 
-    /** What happens to old segments. Writes {@code cleanup.policy}. */
+    /** Sets whether Kafka deletes or compacts old segments. Writes {@code cleanup.policy}. */
     public Topic cleanupPolicy(CleanupPolicy policy) {
         return config("cleanup.policy", policy.toString());
     }
 
-    /** Copies that must be written before {@code acks=all} is answered. Writes {@code min.insync.replicas}. */
+    /**
+     * Sets how many replicas must store a record before Kafka acknowledges a write with {@code acks=all}. Writes
+     * {@code min.insync.replicas}.
+     */
     public Topic minInsyncReplicas(int copies) {
         return config("min.insync.replicas", Integer.toString(copies));
     }
 
-    /** Any other setting, by its key of topics, such as {@code max.message.bytes}. It is checked against the version of Kafka. */
+    /**
+     * Sets any other topic setting, such as {@code max.message.bytes}. {@code generate} checks the setting against the cluster's Kafka
+     * version.
+     */
     public Topic config(String key, String value) {
         return Copy.with(this, Topic::config, Copy.plus("topics[" + name + "].config", config, key, value));
     }
 
     /**
-     * The topic must not exist: the Job deletes it, with all its records. One that is only left out of the description stays.
+     * Marks the topic for deletion, so the Job deletes it with all its records. Removing a topic from the description does not delete it.
      *
-     * <p>Caution: there is no way back.
+     * <p>Caution: you cannot undo the deletion.
      */
     public Topic deleted() {
         return Copy.with(named(name), Topic::isDeleted, true);

@@ -5,11 +5,11 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * What a team allows for its topics: rules refuse more.
+ * {@code TopicLimits} sets upper limits for all topics in the description. {@code generate} refuses a topic that exceeds a limit.
  *
- * @param partitions the most partitions of a topic
- * @param replicationFactor the most copies of each record
- * @param retention the longest {@code retention.ms}
+ * @param partitions the maximum number of partitions per topic
+ * @param replicationFactor the maximum replication factor
+ * @param retention the maximum {@code retention.ms}
  */
 public record TopicLimits(
         Optional<Integer> partitions, Optional<Integer> replicationFactor, Optional<Duration> retention) {
@@ -26,22 +26,22 @@ public record TopicLimits(
         }
     }
 
-    /** No limit. */
+    /** Sets no limits for topics. This is the default. */
     public static TopicLimits none() {
         return new TopicLimits(Optional.empty(), Optional.empty(), Optional.empty());
     }
 
-    /** The most partitions of a topic. */
+    /** Sets the maximum number of partitions per topic. */
     public TopicLimits partitions(int most) {
         return Copy.withPresent(this, TopicLimits::partitions, most);
     }
 
-    /** The most copies of each record. */
+    /** Sets the maximum replication factor of a topic. */
     public TopicLimits replicationFactor(int most) {
         return Copy.withPresent(this, TopicLimits::replicationFactor, most);
     }
 
-    /** The longest that records are kept; each topic must then say how long it keeps its own. */
+    /** Sets the maximum retention time of a topic. With this limit, every topic must set its own retention. */
     public TopicLimits retention(Duration longest) {
         return Copy.withPresent(this, TopicLimits::retention, longest);
     }

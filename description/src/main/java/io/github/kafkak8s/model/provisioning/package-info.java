@@ -1,2 +1,2 @@
-/** What a running cluster holds: topics, applications and their access. A Job makes it so. */
+/** Topics, applications and their permissions, which a Job applies to the running cluster. */
 package io.github.kafkak8s.model.provisioning;

@@ -2,13 +2,13 @@ package io.github.kafkak8s.model.storage;
 
 import io.github.kafkak8s.records.Spelling;
 
-/** How a volume may be mounted, as Kubernetes spells it. */
+/** The Kubernetes access mode of a volume. */
 public enum AccessMode {
-    /** By the pods of one node. */
+    /** Pods on a single node can mount the volume. */
     READ_WRITE_ONCE,
-    /** By one pod only: a second pod on a stale node can never write the same log. */
+    /** Only one pod can mount the volume, so a leftover pod on a stale node can never write to the same log. */
     READ_WRITE_ONCE_POD,
-    /** By many nodes, for classes that offer nothing else. */
+    /** Pods on many nodes can mount the volume. Use this mode for StorageClasses that support no other mode. */
     READ_WRITE_MANY;
 
     @Override

@@ -6,17 +6,18 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /**
- * A persistent volume claim for each pod. Writes one entry of {@code volumeClaimTemplates}.
+ * A {@code Claim} gives each pod its own PersistentVolumeClaim. Writes one entry of {@code volumeClaimTemplates}.
  *
  * @param size {@code resources.requests.storage}
- * @param storageClass {@code storageClassName}; absent asks for the cluster's default class, an empty text for none
+ * @param storageClass {@code storageClassName}. An empty {@code Optional} selects the default StorageClass, and an empty string selects no
+ *     StorageClass.
  * @param accessMode the only entry of {@code accessModes}
  * @param selector labels of the volumes that may be bound. Writes {@code selector.matchLabels}
  * @param labels additional labels of the claims
  * @param annotations annotations of the claims
- * @param made who makes the claims
- * @param template size in the claim template, where it is not {@code size}
- * @param name of the claim template; absent is {@code data}, and {@code data-1} … for further volumes
+ * @param made what creates the claims
+ * @param template the size in the claim template, if it differs from {@code size}
+ * @param name the name of the claim template; empty for {@code data}, and for {@code data-1} and so on with several volumes
  * @see <a href="https://kubernetes.io/docs/concepts/storage/persistent-volumes/#persistentvolumeclaims">Kubernetes:
  *     PersistentVolumeClaims</a>
  */
@@ -32,11 +33,11 @@ public record Claim(
         Optional<String> name)
         implements Volume {
 
-    /** Who makes the claims. */
+    /** What creates the claims. */
     public enum Made {
-        /** The StatefulSet's controller, from the claim template. */
+        /** The StatefulSet controller creates the claims from the claim template. */
         BY_STATEFUL_SET,
-        /** The manifests: a PersistentVolumeClaim for each pod, which the StatefulSet finds. */
+        /** The manifests contain a PersistentVolumeClaim for each pod, and the StatefulSet uses these claims. */
         BY_MANIFESTS
     }
 
@@ -47,59 +48,63 @@ public record Claim(
     }
 
     /**
-     * Replaces the size. Writes {@code resources.requests.storage}.
+     * Replaces the size of the claims. Writes {@code resources.requests.storage}.
      *
-     * <p>Caution: claims that exist keep theirs: see {@link #grownFrom}.
+     * <p>Caution: existing claims keep their size. To expand them, add {@link #grownFrom}.
      */
     public Claim size(Size size) {
         return Copy.with(this, Claim::size, size);
     }
 
     /**
-     * The name of the claim template, so that pods find the claims of an installation that is taken over: {@code datadir} for the claims
-     * {@code datadir-kafka-0} … Default: {@code data}, and {@code data-1} … for further volumes.
+     * Sets the name of the claim template, so that pods find the claims of an installation that you take over. For example, use
+     * {@code datadir} for claims named {@code datadir-kafka-0}, {@code datadir-kafka-1} and so on. Default: {@code data}, then
+     * {@code data-1} and so on for additional volumes.
      *
-     * <p>Caution: never change it where brokers run: pods with another name get new, empty claims.
+     * <p>Caution: never change this name for a running cluster. The pods would get new, empty claims.
      */
     public Claim named(String name) {
         return Copy.withPresent(this, Claim::name, name);
     }
 
     /**
-     * The StorageClass by name: one that exists, or one that the cluster {@linkplain
-     * io.github.kafkak8s.model.KafkaCluster#storageClass creates}. Prefer one with {@code volumeBindingMode:
-     * WaitForFirstConsumer}.
+     * Sets the StorageClass of the claims. The class must already exist, or be
+     * {@linkplain io.github.kafkak8s.model.KafkaCluster#storageClass generated with the cluster}. Prefer a class with
+     * {@code volumeBindingMode: WaitForFirstConsumer}.
      */
     public Claim storageClass(String storageClass) {
         return storageClass(Optional.of(storageClass));
     }
 
-    /** The StorageClass by name; absent is the cluster's default class. */
+    /** Sets the StorageClass of the claims. An empty {@code Optional} selects the default StorageClass of the Kubernetes cluster. */
     public Claim storageClass(Optional<String> storageClass) {
         return Copy.with(this, Claim::storageClass, storageClass);
     }
 
     /**
-     * The empty class, {@code storageClassName: ""}: no volume is provisioned, and the claims wait for volumes that
-     * somebody made by hand.
+     * Turns off dynamic provisioning, so the claims bind only to PersistentVolumes that you create yourself. Writes
+     * {@code storageClassName: ""}.
      *
-     * <p>Caution: without such volumes the pods stay {@code Pending}.
+     * <p>Caution: until these volumes exist, the pods stay {@code Pending}.
      */
     public Claim withoutStorageClass() {
         return storageClass(Optional.of(""));
     }
 
-    /** How a volume may be mounted, default {@link AccessMode#READ_WRITE_ONCE}. Writes {@code accessModes}, which is immutable. */
+    /**
+     * Sets the access mode of the claims. Default: {@link AccessMode#READ_WRITE_ONCE}. Writes {@code accessModes}, which you cannot change
+     * later.
+     */
     public Claim accessMode(AccessMode accessMode) {
         return Copy.with(this, Claim::accessMode, accessMode);
     }
 
     /**
-     * Binds only volumes with this label, in addition to those already asked for.
+     * Binds the claims only to PersistentVolumes with this label. If you add several labels, a volume must have all of them.
      *
-     * <p>Caution: no volume is provisioned for a claim with a selector; make the volumes first. So a rule demands
-     * {@link #withoutStorageClass}, or the {@linkplain #storageClass(String) class} that those volumes have, and refuses a
-     * generated class that provisions.
+     * <p>Caution: Kubernetes does not provision volumes for a claim with a selector, so you must create the volumes first. {@code generate}
+     * requires either {@link #withoutStorageClass} or the {@linkplain #storageClass(String) StorageClass} of those volumes. It refuses a
+     * generated StorageClass that provisions volumes.
      *
      * @see <a href="https://kubernetes.io/docs/concepts/storage/persistent-volumes/#selector">Kubernetes: Selector</a>
      */
@@ -108,45 +113,48 @@ public record Claim(
     }
 
     /**
-     * Adds a label to the claims of a new StatefulSet. One that runs keeps the labels of its claim template, which Kubernetes does
-     * not update.
+     * Adds a label to the claims of a new StatefulSet. An existing StatefulSet keeps its old labels, because Kubernetes does not update
+     * claim templates.
      */
     public Claim label(String key, String value) {
         return Copy.with(this, Claim::labels, Copy.plus("storage", labels, key, value));
     }
 
     /**
-     * Adds an annotation to the claims of a new StatefulSet. One that runs keeps the annotations of its claim template, which
-     * Kubernetes does not update.
+     * Adds an annotation to the claims of a new StatefulSet. An existing StatefulSet keeps its old annotations, because Kubernetes does not
+     * update claim templates.
      *
-     * <p>Caution: {@code argocd.argoproj.io/sync-options} with {@code Prune} or {@code Delete}, and {@code
-     * kustomize.toolkit.fluxcd.io/prune}, replace what keeps Argo CD and Flux from deleting the claims.
+     * <p>Caution: by default, annotations keep Argo CD and Flux from deleting the claims. You override this protection if you set
+     * {@code kustomize.toolkit.fluxcd.io/prune}, or {@code argocd.argoproj.io/sync-options} with {@code Prune} or {@code Delete}.
      */
     public Claim annotation(String key, String value) {
         return Copy.with(this, Claim::annotations, Copy.plus("storage", annotations, key, value));
     }
 
     /**
-     * Claims as objects of their own, one for each pod: {@code data-orders-broker-0} …, the names that the StatefulSet looks
-     * for. They can be changed where Kubernetes allows it, unlike the claim template.
+     * Generates a separate PersistentVolumeClaim manifest for each pod. The claims have the names that the StatefulSet expects, such as
+     * {@code data-orders-broker-0}. Unlike the claim template, these claims can be changed later, as far as Kubernetes allows. The number
+     * of pods is then no longer a chart value.
      *
-     * <p>Caution: {@code kubectl delete -k} of the manifests deletes the claims, too; Helm, Argo CD and Flux keep them, as
-     * annotations say. The number of pods is then not a value of the chart.
+     * <p>Caution: {@code kubectl delete -k} deletes these claims together with the other manifests. Helm, Argo CD and Flux keep the claims,
+     * because annotations protect them.
      */
     public Claim asManifests() {
         return Copy.with(this, Claim::made, Made.BY_MANIFESTS);
     }
 
     /**
-     * Says that the claims were made with another size and shall grow to the current one: the immutable claim template
-     * stays as it was, and a manifest for each claim asks for the new size.
+     * Expands existing claims from the {@code original} size to the size in the description. The claim template keeps the original size,
+     * because it is immutable. A separate manifest for each claim requests the new size. Keep this option, with the same original size, for
+     * as long as the StatefulSet exists.
      *
-     * <p>Caution: the StorageClass must have {@code allowVolumeExpansion}; no claim can shrink. The first time, the claims are
-     * taken over from the StatefulSet's controller, with {@code kubectl apply --server-side --force-conflicts -k .} or
-     * {@code helm upgrade --take-ownership}. With Helm 4, also add {@code --server-side=true --force-conflicts}. Keep the original
-     * size for as long as the StatefulSet exists.
+     * <p>The first update must take over the claims from the StatefulSet controller. Use
+     * {@code kubectl apply --server-side --force-conflicts -k .} or {@code helm upgrade --take-ownership}. With Helm 4, also add
+     * {@code --server-side=true --force-conflicts}.
      *
-     * @param original the size of the claim template in the cluster
+     * <p>Caution: the StorageClass must have {@code allowVolumeExpansion} enabled. You cannot shrink a claim.
+     *
+     * @param original the size in the claim template of the running StatefulSet
      * @see <a href="https://kubernetes.io/docs/concepts/storage/persistent-volumes/#expanding-persistent-volumes-claims">
      *     Kubernetes: Expanding Persistent Volumes Claims</a>
      */

@@ -3,16 +3,19 @@ package io.github.kafkak8s.model.storage;
 import io.github.kafkak8s.records.Spelling;
 
 /**
- * What happens to the claims of a StatefulSet's claim templates, whoever made them. Writes {@code persistentVolumeClaimRetentionPolicy}.
+ * Whether Kubernetes keeps or deletes the claims that belong to a StatefulSet's claim templates, including claims from manifests. Writes
+ * {@code persistentVolumeClaimRetentionPolicy}.
  *
- * @param whenDeleted when the StatefulSet is deleted
- * @param whenScaled when its number of pods shrinks
+ * @param whenDeleted the policy when the StatefulSet is deleted
+ * @param whenScaled the policy when the StatefulSet is scaled down
  */
 public record ClaimRetention(Policy whenDeleted, Policy whenScaled) {
 
-    /** What happens to a claim, as Kubernetes spells it. */
+    /** Whether Kubernetes keeps or deletes a claim. */
     public enum Policy {
+        /** Kubernetes keeps the claim. */
         RETAIN,
+        /** Kubernetes deletes the claim. */
         DELETE;
 
         @Override
@@ -21,6 +24,6 @@ public record ClaimRetention(Policy whenDeleted, Policy whenScaled) {
         }
     }
 
-    /** Claims are kept in both cases. */
+    /** Keeps the claims, both when the StatefulSet is deleted and when it is scaled down. */
     public static final ClaimRetention KEPT = new ClaimRetention(Policy.RETAIN, Policy.RETAIN);
 }

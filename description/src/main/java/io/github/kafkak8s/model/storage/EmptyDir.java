@@ -5,29 +5,30 @@ import io.github.kafkak8s.records.Copy;
 import java.util.Optional;
 
 /**
- * A directory of the node. Writes a volume {@code emptyDir}.
+ * An {@code EmptyDir} stores a pod's data in a temporary directory on its node. The data is deleted with the pod. Writes an
+ * {@code emptyDir} volume.
  *
- * @param sizeLimit {@code sizeLimit}; absent is unlimited
+ * @param sizeLimit {@code sizeLimit}; empty for no limit
  * @param medium {@code medium}
- * @param dataLossAccepted whether it is intended that records have a single copy; the generated README.md says so
- * @param survives how many pods may lose their data at the same time; a rule compares it with the replication
+ * @param dataLossAccepted whether you accept that records have only one replica; the generated README.md mentions this
+ * @param survives how many pods may lose their data at the same time; {@code generate} checks this number against the replication factor
  */
 public record EmptyDir(Optional<Size> sizeLimit, Medium medium, boolean dataLossAccepted, Optional<Integer> survives)
         implements Volume {
 
-    /** What {@code emptyDir} is made of. */
+    /** The storage medium of an {@code emptyDir} volume. */
     public enum Medium {
-        /** The node's disk. */
+        /** Stores the data on the node's disk. */
         DISK,
-        /** A tmpfs. Writes {@code medium: Memory}. */
+        /** Stores the data in memory (tmpfs). Writes {@code medium: Memory}. */
         MEMORY
     }
 
     /**
-     * Writes {@code sizeLimit}, which reserves nothing.
+     * Limits the size of the directory, but does not reserve any space. Writes {@code sizeLimit}.
      *
-     * <p>Caution: the kubelet evicts a pod that writes more to the node's disk, and an evicted pod starts again without its data.
-     * Keep it well above what the retention of all topics can fill.
+     * <p>Caution: the kubelet evicts a pod that exceeds this limit on the node's disk, and the pod restarts without its data. Set the limit
+     * well above the amount of data that all topics can retain.
      *
      * @see <a href="https://kubernetes.io/docs/concepts/storage/volumes/#emptydir">Kubernetes: emptyDir</a>
      */
@@ -35,24 +36,31 @@ public record EmptyDir(Optional<Size> sizeLimit, Medium medium, boolean dataLoss
         return Copy.withPresent(this, EmptyDir::sizeLimit, sizeLimit);
     }
 
-    /** {@link Medium#MEMORY} is a tmpfs: it counts towards the container's memory limit. */
+    /**
+     * Sets whether the data is stored on the node's disk or in memory. With {@link Medium#MEMORY}, the data counts toward the container's
+     * memory limit.
+     */
     public EmptyDir medium(Medium medium) {
         return Copy.with(this, EmptyDir::medium, medium);
     }
 
-    /** Says that losing every record together with one pod is fine, e.g. on a laptop. */
+    /** Confirms that you accept losing all records when a single pod is lost, for example on a laptop. */
     public EmptyDir acceptDataLoss() {
         return Copy.with(this, EmptyDir::dataLossAccepted, true);
     }
 
     /**
-     * Demands that no record is lost when this many pods lose their data at the same time: rules then demand at least one
-     * copy more than that, a majority of controllers or ZooKeeper servers that keeps its data, and pods that never share a
-     * node: keep them {@linkplain io.github.kafkak8s.model.placement.Placement#separate apart}. The generated README.md
-     * spells the budget out.
+     * Makes {@code generate} check that no records are lost if this many pods lose their data at the same time. The generated README.md
+     * explains which losses the cluster survives. {@code generate} requires the following:
      *
-     * <p>Caution: it holds while all replicas are in sync, and not for topics that are created with a lower replication factor. A
-     * rolling update empties one pod after another and does not wait for copies.
+     * <ul>
+     *   <li>The replication factor is greater than {@code pods}.
+     *   <li>A majority of the controllers or ZooKeeper servers keeps its data.
+     *   <li>The pods run on {@linkplain io.github.kafkak8s.model.placement.Placement#separate separate nodes}.
+     * </ul>
+     *
+     * <p>Caution: the guarantee holds only while all replicas are in sync, and does not cover topics created with a lower replication
+     * factor. A rolling update empties one pod after another, without waiting for replicas to catch up.
      */
     public EmptyDir survivesLossOf(int pods) {
         return Copy.withPresent(this, EmptyDir::survives, pods);

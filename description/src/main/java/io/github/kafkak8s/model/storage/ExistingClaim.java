@@ -1,4 +1,4 @@
 package io.github.kafkak8s.model.storage;
 
-/** A claim that somebody else made. Writes a volume {@code persistentVolumeClaim}; for a single pod only. */
+/** An existing PersistentVolumeClaim, for a single pod only. Writes a {@code persistentVolumeClaim} volume. */
 public record ExistingClaim(String claimName) implements Volume {}

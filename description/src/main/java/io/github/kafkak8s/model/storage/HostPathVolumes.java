@@ -5,9 +5,10 @@ import io.github.kafkak8s.records.Copy;
 import java.util.List;
 
 /**
- * Directories of the only node. Writes a PersistentVolume with {@code hostPath} for each, bound to the claim of its pod.
+ * Directories on the node of a single-node Kubernetes cluster. Writes a {@code hostPath} PersistentVolume for each directory, bound to the
+ * claim of one pod.
  *
- * @param size {@code capacity.storage} of each volume, and what the claims ask for
+ * @param size {@code capacity.storage} of each volume, and the size that each claim requests
  * @param paths absolute paths, one for each pod
  */
 public record HostPathVolumes(Size size, List<String> paths) implements Volume {

@@ -4,8 +4,8 @@ import io.github.kafkak8s.records.Copy;
 import java.util.List;
 
 /**
- * Several volumes in each broker. Writes the volumes {@code data}, {@code data-1}, {@code data-2} …, and a directory of
- * each to {@code log.dirs}.
+ * Several data volumes for each broker. Writes the volumes {@code data}, {@code data-1}, {@code data-2} and so on, and adds a directory on
+ * each volume to {@code log.dirs}.
  *
  * @param volumes the volumes of each broker, at least two
  */

@@ -5,10 +5,10 @@ import io.github.kafkak8s.records.Copy;
 import java.util.List;
 
 /**
- * Disks of certain nodes. Writes a PersistentVolume with {@code local} for each, bound to the claim of its pod.
+ * Disks that are attached to specific nodes. Writes a {@code local} PersistentVolume for each disk, bound to the claim of one pod.
  *
- * @param size {@code capacity.storage} of each volume, and what the claims ask for
- * @param disks one for each pod
+ * @param size {@code capacity.storage} of each volume, and the size that each claim requests
+ * @param disks one disk for each pod
  */
 public record LocalVolumes(Size size, List<LocalVolume> disks) implements Volume {
     public LocalVolumes {

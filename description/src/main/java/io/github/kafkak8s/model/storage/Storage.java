@@ -7,17 +7,17 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Where a pod keeps its data: one {@link Volume}, or several as {@linkplain #jbod JBOD}.
+ * {@code Storage} defines where a pod keeps its data. A pod has either one {@link Volume}, or several volumes as {@linkplain #jbod JBOD}.
  *
  * @see <a href="https://kubernetes.io/docs/concepts/storage/persistent-volumes/">Kubernetes: Persistent Volumes</a>
  */
 public sealed interface Storage permits Volume, Jbod {
 
     /**
-     * A persistent volume claim for each pod, of the cluster's default StorageClass and {@code ReadWriteOnce}. It
-     * outlives its pod, a scale-in and the StatefulSet.
+     * Gives each pod a PersistentVolumeClaim with the default StorageClass and the access mode {@code ReadWriteOnce}. The claim is kept
+     * when you delete the pod, scale down, or delete the StatefulSet.
      *
-     * <p>Caution: the claim template of a StatefulSet is immutable, see {@link Claim#grownFrom}.
+     * <p>Caution: the claim template of a StatefulSet is immutable. To increase the size later, use {@link Claim#grownFrom}.
      */
     static Claim claim(Size size) {
         return new Claim(
@@ -32,44 +32,44 @@ public sealed interface Storage permits Volume, Jbod {
                 Optional.empty());
     }
 
-    /** A directory of the node that lives as long as the pod: a container restart keeps it, a lost node does not. */
+    /** Stores the data in a temporary directory on the node. The data survives a container restart, but is lost with the pod or the node. */
     static EmptyDir emptyDir() {
         return new EmptyDir(Optional.empty(), EmptyDir.Medium.DISK, false, Optional.empty());
     }
 
     /**
-     * A claim that exists already, for a single pod: two pods would write into each other's logs.
+     * Uses an existing PersistentVolumeClaim. This works only for a single pod, because two pods would write to each other's logs.
      *
-     * @param name name of the PersistentVolumeClaim, in the cluster's namespace
+     * @param name the name of a PersistentVolumeClaim in the cluster's namespace
      */
     static ExistingClaim existingClaim(String name) {
         return new ExistingClaim(name);
     }
 
     /**
-     * A PersistentVolume for each pod on a directory of the node, and a claim that is bound to it. For clusters of one
-     * node, such as minikube: a directory is where its node is.
+     * Stores each pod's data in a directory on the node, through a generated PersistentVolume and claim. Use this option only on a
+     * single-node Kubernetes cluster such as minikube, because a directory cannot follow its pod to another node.
      *
-     * <p>Caution: the directories must exist ({@code hostPath.type: Directory}), writable for the user of the containers, since
-     * Kubernetes changes no owner there; the generated README.md has the command. The volumes belong to no namespace, and stay
-     * when everything else is deleted.
+     * <p>Caution: the directories must already exist ({@code hostPath.type: Directory}). They must be writable by the containers' user,
+     * because Kubernetes does not change their owner. The generated README.md shows the command that creates them. The PersistentVolumes
+     * belong to no namespace, so they remain when you delete everything else.
      *
-     * @param size {@code capacity.storage} of each volume; nothing enforces it
-     * @param paths a directory for each pod, in the order of their ordinals
+     * @param size {@code capacity.storage} of each volume; this size is not enforced
+     * @param paths one directory for each pod, in the order of the pod ordinals
      */
     static HostPathVolumes hostPath(Size size, String... paths) {
         return new HostPathVolumes(size, Arrays.asList(paths));
     }
 
     /**
-     * A PersistentVolume for each pod on a disk of a certain node, and a claim that is bound to it. The pod runs on that
-     * node only.
+     * Stores each pod's data on a disk of a specific node, through a generated PersistentVolume and claim. Each pod can then run only on
+     * its node.
      *
-     * <p>Caution: when the node is gone, so are the records of that pod; Kafka's replication must survive it. The volumes belong
-     * to no namespace, and stay when everything else is deleted.
+     * <p>Caution: if you lose a node, you lose that pod's data, so the records must have replicas on other brokers. The PersistentVolumes
+     * belong to no namespace, so they remain when you delete everything else.
      *
-     * @param size {@code capacity.storage} of each volume; nothing enforces it
-     * @param volumes a disk for each pod, in the order of their ordinals
+     * @param size {@code capacity.storage} of each volume; this size is not enforced
+     * @param volumes one disk for each pod, in the order of the pod ordinals
      * @see <a href="https://kubernetes.io/docs/concepts/storage/volumes/#local">Kubernetes: local volumes</a>
      */
     static LocalVolumes local(Size size, LocalVolume... volumes) {
@@ -77,13 +77,15 @@ public sealed interface Storage permits Volume, Jbod {
     }
 
     /**
-     * Several volumes in each broker, mounted at {@code mountPath}, {@code mountPath-1}, {@code mountPath-2} …; each has a
-     * directory of {@code log.dirs}, and partitions are spread over them. When one fails, the broker goes on with the others,
-     * unless it has the metadata log: the first, or {@link io.github.kafkak8s.model.Brokers#metadataStorage}. No emptyDir,
-     * which is the same disk each time.
+     * Gives each broker several volumes (JBOD), mounted at {@code mountPath}, {@code mountPath-1}, {@code mountPath-2} and so on. Each
+     * volume holds one directory of {@code log.dirs}, and Kafka spreads the partitions over these directories. You cannot use
+     * {@code emptyDir} volumes, because they would all be on the same disk.
      *
-     * <p>Caution: a partition lives on one volume, so the fullest one limits the broker. Sizes and classes are not values of
-     * the chart.
+     * <p>If a volume fails, the broker continues with the other volumes, unless the failed volume holds the metadata log. The metadata log
+     * is on the first volume, or on {@link io.github.kafkak8s.model.Brokers#metadataStorage} if you set that option.
+     *
+     * <p>Caution: each partition is stored on a single volume, so the fullest volume limits the broker. The sizes and StorageClasses of
+     * JBOD volumes are not chart values.
      *
      * @see <a href="https://cwiki.apache.org/confluence/display/KAFKA/KIP-858">KIP-858: JBOD in KRaft</a>
      */
@@ -91,6 +93,6 @@ public sealed interface Storage permits Volume, Jbod {
         return new Jbod(Arrays.asList(volumes));
     }
 
-    /** The volumes of a pod: the only one, or all of them. */
+    /** Returns all data volumes of a pod. */
     List<Volume> volumes();
 }

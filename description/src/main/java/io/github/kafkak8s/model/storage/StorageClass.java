@@ -7,12 +7,12 @@ import java.util.List;
 import java.util.SortedMap;
 
 /**
- * A StorageClass that is generated with the cluster. It belongs to the whole Kubernetes cluster: all namespaces see it, and
- * a second description with the same one would fight for it.
+ * You can generate a StorageClass together with the Kafka cluster. A StorageClass is shared by all namespaces, so two descriptions that
+ * generate a class with the same name conflict with each other.
  *
- * @param name {@code metadata.name}, what claims refer to
+ * @param name {@code metadata.name}, which claims refer to
  * @param provisioner {@code provisioner}, e.g. {@code ebs.csi.aws.com}
- * @param parameters {@code parameters}, which only the provisioner understands
+ * @param parameters {@code parameters}, which are specific to the provisioner
  * @param reclaimPolicy {@code reclaimPolicy}
  * @param bindingMode {@code volumeBindingMode}
  * @param expansion {@code allowVolumeExpansion}
@@ -28,11 +28,11 @@ public record StorageClass(
         boolean expansion,
         List<String> mountOptions) {
 
-    /** What happens to a volume whose claim is deleted, as Kubernetes spells it. */
+    /** What Kubernetes does with a volume when its claim is deleted. */
     public enum ReclaimPolicy {
-        /** It is kept, with its records, until somebody deletes it by hand. */
+        /** Kubernetes keeps the volume and its records until you delete the volume manually. */
         RETAIN,
-        /** It is deleted with its claim. */
+        /** Kubernetes deletes the volume together with its claim. */
         DELETE;
 
         @Override
@@ -41,11 +41,11 @@ public record StorageClass(
         }
     }
 
-    /** When a volume is made, as Kubernetes spells it. */
+    /** When Kubernetes creates the volume for a claim. */
     public enum BindingMode {
-        /** When the pod has a node: the volume is then in that node's zone. */
+        /** Kubernetes creates the volume after it has scheduled the pod, in the zone of the pod's node. */
         WAIT_FOR_FIRST_CONSUMER,
-        /** At once, in a zone that may have no room for the pod. */
+        /** Kubernetes creates the volume immediately, possibly in a zone that has no room for the pod. */
         IMMEDIATE;
 
         @Override
@@ -60,10 +60,11 @@ public record StorageClass(
     }
 
     /**
-     * A class whose volumes are made in the zone of their pod, can grow, and outlive their claims.
+     * Defines a StorageClass. By default, its volumes are created in the zone of their pod, can be expanded, and are kept when their claims
+     * are deleted.
      *
-     * @param name what claims refer to
-     * @param provisioner who makes the volumes, e.g. {@code pd.csi.storage.gke.io} or {@code ebs.csi.aws.com}
+     * @param name the name that claims refer to
+     * @param provisioner the driver that creates the volumes, such as {@code pd.csi.storage.gke.io} or {@code ebs.csi.aws.com}
      */
     public static StorageClass of(String name, String provisioner) {
         return new StorageClass(
@@ -76,27 +77,33 @@ public record StorageClass(
                 List.of());
     }
 
-    /** Adds a parameter of the provisioner, e.g. {@code type}. */
+    /** Adds a parameter for the provisioner, such as {@code type}. */
     public StorageClass parameter(String key, String value) {
         return Copy.with(this, StorageClass::parameters, Copy.plus("storageClass.parameter", parameters, key, value));
     }
 
-    /** What happens to a volume whose claim is deleted, default {@link ReclaimPolicy#RETAIN}. Immutable. */
+    /**
+     * Sets what happens to a volume when its claim is deleted. Default: {@link ReclaimPolicy#RETAIN}. You cannot change this option after
+     * the StorageClass is created.
+     */
     public StorageClass reclaimPolicy(ReclaimPolicy reclaimPolicy) {
         return Copy.with(this, StorageClass::reclaimPolicy, reclaimPolicy);
     }
 
-    /** When a volume is made, default {@link BindingMode#WAIT_FOR_FIRST_CONSUMER}. Immutable. */
+    /**
+     * Sets when Kubernetes creates the volume for a claim. Default: {@link BindingMode#WAIT_FOR_FIRST_CONSUMER}. You cannot change this
+     * option after the StorageClass is created.
+     */
     public StorageClass bindingMode(BindingMode bindingMode) {
         return Copy.with(this, StorageClass::bindingMode, bindingMode);
     }
 
-    /** Whether claims may grow, default: yes. */
+    /** Sets whether claims of this StorageClass can be expanded. Default: {@code true}. */
     public StorageClass expansion(boolean expansion) {
         return Copy.with(this, StorageClass::expansion, expansion);
     }
 
-    /** Adds a mount option, e.g. {@code noatime}. A volume with one that its file system refuses is never mounted. */
+    /** Adds a mount option, such as {@code noatime}. If the file system rejects the option, the volume cannot be mounted. */
     public StorageClass mountOption(String option) {
         return Copy.with(this, StorageClass::mountOptions, Copy.plus(mountOptions, option));
     }

@@ -3,9 +3,8 @@ package io.github.kafkak8s.model.storage;
 import java.util.List;
 
 /**
- * One volume of each pod: a {@linkplain Storage#claim persistent claim}, an {@linkplain Storage#existingClaim existing
- * one}, static volumes on {@linkplain Storage#hostPath directories} or {@linkplain Storage#local disks of nodes}, or an
- * {@linkplain Storage#emptyDir() emptyDir}.
+ * A single data volume for each pod. It is a {@linkplain Storage#claim new claim}, an {@linkplain Storage#existingClaim existing claim}, a
+ * {@linkplain Storage#hostPath directory} or {@linkplain Storage#local disk} on a node, or an {@linkplain Storage#emptyDir() emptyDir}.
  */
 public sealed interface Volume extends Storage permits Claim, EmptyDir, ExistingClaim, HostPathVolumes, LocalVolumes {
     @Override

@@ -1,4 +1,4 @@
-/** Where pods keep their data, and the volumes and classes behind it. */
+/** The volumes, claims and StorageClasses in which pods keep their data. */
 @CheckReturnValue
 package io.github.kafkak8s.model.storage;
 
