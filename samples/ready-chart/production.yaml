@@ -1,4 +1,4 @@
-# The ready chart for production: three nodes or more, each with its own disks.
+# Production values for the ready-made chart. They require at least three nodes, and give each broker its own volume.
 #   helm install kafka golden/ready-chart/kafka/chart -n kafka --create-namespace -f samples/ready-chart/production.yaml
 resources:
   requests:
@@ -6,13 +6,13 @@ resources:
   limits:
     memory: 8Gi
 storage:
-  # Cannot be changed after the installation; an empty class is the cluster's default.
+  # You cannot change these values after the installation. An empty className selects the default StorageClass.
   className: ""
   size: 100Gi
 podAntiAffinity: required
 config:
   auto.create.topics.enable: false
-# Pods of the release's own namespace may connect. To let in those of others, too:
+# By default, only pods in the release's namespace may connect. To also allow the namespace shop, uncomment these lines:
 # listeners:
 #   client:
 #     peers:

@@ -13,8 +13,8 @@ import io.github.kafkak8s.model.storage.Storage;
 import io.github.kafkak8s.model.unit.Size;
 
 /**
- * Clients inside, in the office through node ports, anywhere through load balancers, and partners with certificates through a
- * Gateway: each gets addresses that it reaches.
+ * A cluster with four listeners, each advertising addresses that its clients can reach. Pods connect directly, the office uses node ports,
+ * and other clients use load balancers. Partners connect through a Gateway, with client certificates.
  */
 public final class ExternalKafka implements KafkaClusterDefinition {
     @Override

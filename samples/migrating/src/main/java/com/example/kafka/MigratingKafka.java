@@ -8,7 +8,7 @@ import io.github.kafkak8s.model.KafkaClusterDefinition;
 import io.github.kafkak8s.model.KafkaVersion;
 import io.github.kafkak8s.model.ZooKeeper;
 
-/** A cluster on its way from ZooKeeper to KRaft: its controllers write all metadata to ZooKeeper, too. */
+/** A cluster that is migrating from ZooKeeper to KRaft. In this phase, the controllers also write all metadata to ZooKeeper. */
 public final class MigratingKafka implements KafkaClusterDefinition {
     @Override
     public KafkaCluster define() {

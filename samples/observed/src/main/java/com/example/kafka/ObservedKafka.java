@@ -16,7 +16,7 @@ import io.github.kafkak8s.model.placement.Topology;
 import io.github.kafkak8s.model.storage.Storage;
 import io.github.kafkak8s.model.unit.Size;
 
-/** Watched from the first day: metrics, alerts and a dashboard, the lag of consumers, and a page for people. */
+/** A monitored cluster with metrics, alerts, a dashboard, consumer lag metrics and a web UI. */
 public final class ObservedKafka implements KafkaClusterDefinition {
     @Override
     public KafkaCluster define() {

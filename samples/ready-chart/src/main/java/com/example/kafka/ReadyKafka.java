@@ -6,8 +6,8 @@ import io.github.kafkak8s.model.KafkaClusterDefinition;
 import io.github.kafkak8s.model.KubernetesVersion;
 
 /**
- * The newest Kafka for people who only want its chart: with the default values it runs on a laptop, with those of
- * production.yaml in production.
+ * The latest Kafka version, for users who only want the Helm chart. The default values suit a laptop. For production, install the chart
+ * with the values in production.yaml.
  */
 public final class ReadyKafka implements KafkaClusterDefinition {
     @Override

@@ -14,7 +14,7 @@ import io.github.kafkak8s.model.storage.Storage;
 import io.github.kafkak8s.model.unit.Cpu;
 import io.github.kafkak8s.model.unit.Size;
 
-/** Kafka 3.9 with ZooKeeper, and no connection without TLS, not even to ZooKeeper, which keeps the ACLs. */
+/** Kafka 3.9 with ZooKeeper. All connections use TLS, including the connections to ZooKeeper, which stores the ACLs. */
 public final class StockKafka implements KafkaClusterDefinition {
     @Override
     public KafkaCluster define() {

@@ -15,7 +15,7 @@ import io.github.kafkak8s.model.storage.Storage;
 import io.github.kafkak8s.model.unit.Cpu;
 import io.github.kafkak8s.model.unit.Size;
 
-/** Encrypted everywhere: people log in with a password, jobs with certificates, and both may do only what ACLs allow. */
+/** A cluster with TLS on all connections. Users log in with a password, and jobs with a certificate. ACLs restrict what both may do. */
 public final class SecuredKafka implements KafkaClusterDefinition {
     @Override
     public KafkaCluster define() {

@@ -6,7 +6,7 @@ import io.github.kafkak8s.model.KafkaClusterDefinition;
 import io.github.kafkak8s.model.storage.Storage;
 import io.github.kafkak8s.model.unit.Size;
 
-/** The same topics and applications on a single node, without certificates. */
+/** The development environment, which runs the shop's topics and applications on a single broker, without certificates. */
 public final class DevelopmentShop implements KafkaClusterDefinition {
     @Override
     public KafkaCluster define() {

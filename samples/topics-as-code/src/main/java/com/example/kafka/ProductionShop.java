@@ -11,7 +11,7 @@ import io.github.kafkak8s.model.storage.Storage;
 import io.github.kafkak8s.model.unit.Cpu;
 import io.github.kafkak8s.model.unit.Size;
 
-/** Topics, users and ACLs as code, for a cluster where applications need them. */
+/** The production environment, in which the shop's applications get users and ACLs in addition to their topics. */
 public final class ProductionShop implements KafkaClusterDefinition {
     @Override
     public KafkaCluster define() {

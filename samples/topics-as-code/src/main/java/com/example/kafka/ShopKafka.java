@@ -7,7 +7,10 @@ import io.github.kafkak8s.model.provisioning.Application;
 import io.github.kafkak8s.model.provisioning.Topic;
 import java.time.Duration;
 
-/** What all environments share. Replication follows their brokers, and the retention of the first topic their disks. */
+/**
+ * The topics and applications that all environments share. The replication factor depends on each environment's number of brokers. The
+ * retention of {@code input-topic} depends on each environment's disk size.
+ */
 final class ShopKafka {
     private ShopKafka() {}
 
