@@ -40,7 +40,7 @@ final class BrokerKeyRules {
         problems.addIf(
                 size > MOST_SETTINGS,
                 ".config",
-                "has " + size + " characters, and a ConfigMap holds 1 MiB with all its files. Use at most "
+                "has " + size + " characters, but all files of a ConfigMap must fit into 1 MiB. Use at most "
                         + MOST_SETTINGS + ".");
     }
 
@@ -53,7 +53,7 @@ final class BrokerKeyRules {
         } else if (ServerProperties.OWNED.contains(key) && known.isPresent()) {
             here.addIf(
                     !value.equals(ServerProperties.owned(podSet).get(key)),
-                    "belongs to the generator: it follows from the description, or differs between the pods. Remove it.");
+                    "is set by the generator, which derives it from the description or sets it for each pod. Remove it.");
         } else if ((known.isEmpty() && !BrokerKeys.isPrefixed(key))
                 || (BrokerKeys.isOfListener(key)
                         && !BrokerKeys.isOfOneOf(podSet.layout().endpoints(), key))) {
@@ -77,10 +77,10 @@ final class BrokerKeyRules {
                 ServerProperties.OWNED.contains(key)
                         || SecurityKeys.isRefused(podSet.layout(), key)
                         || BrokerKeys.of(podSet.cluster().version()).find(key).isPresent(),
-                "is a key of Kafka itself. Use set(key, value), which checks it.");
+                "is a Kafka setting, not a plugin setting. Use set(key, value), which checks the value.");
         here.addIf(
                 EffectiveConfig.settings(podSet).containsKey(key),
-                "is given with set(key, value), too. Remove one of them.");
+                "is also set with set(key, value). Remove one of the two.");
         here.addIf(isSecret(key, Optional.empty(), value), secret());
         provider(podSet, here, value);
         here.addIf(!KEY.matcher(key).matches(), badKey());
@@ -96,7 +96,8 @@ final class BrokerKeyRules {
         KafkaVersion version = podSet.cluster().version();
         BrokerKeys keys = BrokerKeys.of(version);
         if (BrokerKeys.isOfListener(key)) {
-            return "names no listener of the cluster with a key of Kafka " + version + ". The listeners are "
+            return "must contain the name of a listener, followed by a setting of Kafka " + version
+                    + ". The listeners are "
                     + podSet.layout().endpoints().stream()
                             .map(endpoint -> endpoint.name().toLowerCase(Locale.ROOT))
                             .collect(Collectors.joining(", "))
@@ -105,27 +106,31 @@ final class BrokerKeyRules {
         Optional<String> ofBrokers =
                 TopicKeys.brokerKey(key).filter(name -> keys.find(name).isPresent());
         if (ofBrokers.isPresent()) {
-            return "is a key of topics, which brokers ignore. Write theirs: " + ofBrokers.get() + "=" + value + ".";
+            return "is a topic setting, which brokers ignore. Use the broker setting " + ofBrokers.get() + "=" + value
+                    + ".";
         }
         if (TopicKeys.isOfTopicsOnly(key)) {
-            return "is a key of topics, and brokers have no default for it. Remove it, and set it on the topic.";
+            return "is a topic setting that has no matching broker setting. Set it on the topic instead.";
         }
         Optional<String> last = BrokerKeys.lastLineWith(key, version);
         if (last.isPresent() && key.startsWith("zookeeper.")) {
-            return "is about ZooKeeper, which Kafka 4.0 removed, and the version is " + version + ". Remove it.";
+            return "is a ZooKeeper setting. Kafka 4.0 removed ZooKeeper, and the cluster uses Kafka " + version
+                    + ". Remove the setting.";
         }
         if (last.isPresent()) {
-            return "was removed after Kafka " + last.get() + ", and the version is " + version + ". Remove it.";
+            return "was removed after Kafka " + last.get() + ", and the cluster uses Kafka " + version
+                    + ". Remove the setting.";
         }
         Optional<String> first = BrokerKeys.firstLineWith(key, version);
         if (first.isPresent()) {
-            return "came with Kafka " + first.get() + ", and the version is " + version + ". Remove it.";
+            return "requires Kafka " + first.get() + " or newer, but the cluster uses Kafka " + version
+                    + ". Remove the setting.";
         }
         Optional<String> converted = keys.inOwnUnit(key, value);
         if (converted.isPresent()) {
-            return "is not a broker key of Kafka " + version + ". Write " + converted.get() + ".";
+            return "is not a broker setting in Kafka " + version + ". Use " + converted.get() + ".";
         }
-        return "is not a broker key of Kafka " + version + "."
+        return "is not a broker setting in Kafka " + version + "."
                 + keys.nearest(key)
                         .map(valid -> " Did you mean " + valid + "?")
                         .orElse(" If a plugin reads it, use plugin(key, value).");
@@ -150,22 +155,22 @@ final class BrokerKeyRules {
             if (Stream.of(settings.getOrDefault("config.providers", "").split(",", -1))
                     .map(String::strip)
                     .noneMatch(provider::equals)) {
-                problems.add(prefix + ", which config.providers does not name. Add set(\"config.providers\", \""
-                        + provider + "\") and the class of the provider.");
+                problems.add(prefix + ", which is not listed in config.providers. Add set(\"config.providers\", \""
+                        + provider + "\"), and set the provider's class.");
             } else if (!settings.containsKey("config.providers." + provider + ".class")) {
                 problems.add(prefix
-                        + ", whose class is missing, and Kafka would take the reference itself for the value. Add config.providers."
+                        + ", whose class is not set. Kafka would use the reference as a literal value. Set config.providers."
                         + provider + ".class.");
             }
         }
     }
 
     private static String secret() {
-        return "is a secret, and no secret passes through the description. Leave it out, or write a reference for a"
-                + " config provider, e.g. \"${file:/etc/secret/broker.properties:key}\".";
+        return "looks like a secret, and would end up in Git. Store it in a Kubernetes Secret, and refer to"
+                + " it with a config provider, e.g. \"${file:/etc/secret/broker.properties:key}\".";
     }
 
     private static String badKey() {
-        return "is not a valid key: letters, digits, \".\", \"-\" and \"_\" only.";
+        return "is not a valid key. Use only letters, digits, \".\", \"-\" and \"_\".";
     }
 }

@@ -31,11 +31,11 @@ final class BrokerPoolRules {
         if (NameRules.grammar(problems, name)) {
             problems.addIf(
                     name.length() > LONGEST,
-                    "the name has " + name.length() + " characters; at most " + LONGEST
+                    "the name has " + name.length() + " characters, but only " + LONGEST
                             + " fit into the label app.kubernetes.io/component. Shorten it by "
                             + (name.length() - LONGEST) + ".");
         }
-        problems.addIf(!names.add(name), "is listed twice. Give each pool a name of its own.");
+        problems.addIf(!names.add(name), "is listed twice. Give each pool a unique name.");
     }
 
     /** With different values, brokers would treat a topic in different ways. */

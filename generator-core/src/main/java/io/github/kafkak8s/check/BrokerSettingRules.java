@@ -35,21 +35,22 @@ final class BrokerSettingRules {
                     .filter(winner -> settings.containsKey(winner))
                     .findFirst()
                     .ifPresent(winner -> problems.add(
-                            ".config[" + key + "]", "has no effect, since " + winner + " is set. Remove one of them."));
+                            ".config[" + key + "]",
+                            "has no effect, because " + winner + " overrides it. Remove one of the two."));
         }
         problems.addIf(
                 own.contains(PER_IP)
                         && settings.get(PER_IP).matches("[+-]?0+")
                         && settings.getOrDefault(OVERRIDES, "").isBlank(),
                 ".config[" + PER_IP + "]",
-                "0 lets in only the hosts of " + OVERRIDES
-                        + ", which names none. Use at least 1, or name hosts there.");
+                "0 allows connections only from the hosts in " + OVERRIDES
+                        + ", which is empty. Use at least 1, or list hosts in that setting.");
         String retention = settings.getOrDefault("log.retention.ms", "");
         problems.addIf(
                 own.contains("log.retention.ms") && retention.matches("[+]?0*[1-9][0-9]{0,2}"),
                 ".config[log.retention.ms]",
                 "deletes every record after less than a second. Use log.retention.hours=" + retention
-                        + ", if you mean hours.");
+                        + " if you mean hours.");
         cordoned(problems, podSet, settings.getOrDefault(CORDONED, ""));
         cleaner(keys, problems, podSet, settings);
     }
@@ -66,8 +67,8 @@ final class BrokerSettingRules {
                                 .filter(size -> size.compareTo(least) < 0)
                                 .isPresent(),
                 ".config[" + (own.contains(buffer) ? buffer : threads) + "]",
-                "leaves less than 1Mi of " + buffer + " for each of " + threads
-                        + ", and Kafka does not start. Use a buffer of at least " + least
+                "leaves less than 1Mi of " + buffer + " per cleaner thread (" + threads
+                        + "), so Kafka would not start. Use a buffer of at least " + least
                         + " bytes, or fewer threads.");
     }
 
@@ -78,7 +79,8 @@ final class BrokerSettingRules {
                         && !cordoned.strip().equals("*")
                         && !words(folders).toList().containsAll(words(cordoned).toList()),
                 ".config[" + CORDONED + "]",
-                "\"" + cordoned + "\" names a folder that is not in log.dirs. Use one of " + folders + ", or \"*\".");
+                "\"" + cordoned + "\" contains a folder that is not in log.dirs. Use one of " + folders
+                        + ", or \"*\".");
     }
 
     private static Stream<String> words(String list) {

@@ -28,22 +28,23 @@ public final class LabelRules {
             problems.addIf(
                     Secrets.isIn(value),
                     "[" + key + "]",
-                    "looks like a secret, and everybody who may see the object reads it. Leave it out, or name a Secret, if its reader can use one.");
+                    "looks like a secret, and would end up in Git. Store it in a Kubernetes Secret, and refer to"
+                            + " that Secret if your tool supports it. Anyone who can view an object can read its annotations.");
         });
         int bytes = annotations.entrySet().stream()
                 .mapToInt(entry -> (entry.getKey() + entry.getValue()).getBytes(StandardCharsets.UTF_8).length)
                 .sum();
         problems.addIf(
                 bytes > MOST_ANNOTATIONS,
-                "the annotations have " + bytes + " bytes, and Kubernetes takes at most " + MOST_ANNOTATIONS
-                        + " of an object. Use a file of a ConfigMap.");
+                "the annotations total " + bytes + " bytes, but Kubernetes allows at most " + MOST_ANNOTATIONS
+                        + " per object. Move large values into a ConfigMap.");
     }
 
     /** Any text that UTF-8 can hold. */
     public static void text(Problems problems, String value) {
         problems.addIf(
                 !StandardCharsets.UTF_8.newEncoder().canEncode(value),
-                "the value holds half of a surrogate pair, which is not a character. Remove it.");
+                "the value contains half of a Unicode surrogate pair, which is not a valid character. Remove it.");
     }
 
     public static void labels(Problems problems, Map<String, String> labels) {
@@ -63,16 +64,15 @@ public final class LabelRules {
     public static void key(Problems problems, String key) {
         problems.addIf(
                 !isKey(key),
-                "the key is not a valid label key: a name of at most 63 letters, digits, \"-\", \"_\" and \".\", with"
-                        + " an optional DNS prefix and \"/\". Use e.g. \"example.com/tier\".");
+                "the key is not a valid label key. Use at most 63 letters, digits, \"-\", \"_\" and \".\","
+                        + " optionally after a DNS prefix and \"/\", e.g. \"example.com/tier\".");
     }
 
     public static void value(Problems problems, String value) {
         problems.addIf(
                 !value.isEmpty() && !NAME.matcher(value).matches(),
-                "\"" + value
-                        + "\" is not a valid label value: at most 63 letters, digits, \"-\", \"_\" and \".\", starting"
-                        + " and ending with a letter or digit. Use an annotation for other text.");
+                "\"" + value + "\" is not a valid label value. Use at most 63 letters, digits, \"-\", \"_\" and \".\","
+                        + " starting and ending with a letter or digit. Use an annotation for other text.");
     }
 
     public static boolean isDnsSubdomain(String text) {

@@ -15,15 +15,15 @@ final class LoggerRules {
         problems.addIf(
                 layout.cluster().pods().logFormat() == LogFormat.JSON && !LoggingConfig.hasFormats(layout.cluster()),
                 "logFormat",
-                "JSON needs Kafka 4.0 or newer: the logging library of Kafka "
+                "JSON requires Kafka 4.0 or newer. Kafka "
                         + layout.cluster().version().line()
-                        + ", reload4j, writes no JSON. Use a newer Kafka, or TEXT.");
+                        + " logs with reload4j, which cannot write JSON. Upgrade Kafka, or use TEXT.");
         for (String name : layout.cluster().pods().loggers().keySet()) {
             Problems here = problems.at("logger[" + name + "]");
             here.addIf(
                     !NAME.matcher(name).matches(),
-                    "is not a valid name of a logger: letters, digits, \"_\", \"$\" and \"-\", with single dots"
-                            + " between them, starting with a letter. Use e.g. \"kafka.request.logger\".");
+                    "is not a valid logger name. Start with a letter, and use letters, digits, \"_\", \"$\","
+                            + " \"-\" and single dots, e.g. \"kafka.request.logger\".");
             here.addIf(
                     name.equalsIgnoreCase("root") || name.equalsIgnoreCase("rootLogger"),
                     "is the root logger. Use logLevel.");

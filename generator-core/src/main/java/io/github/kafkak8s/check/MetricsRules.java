@@ -31,7 +31,7 @@ final class MetricsRules {
         problems.addIf(
                 layout.cluster().metrics() instanceof Metrics.None && !monitoring.isNone(),
                 "monitoring",
-                "has no metrics to show. Add metrics(Metrics.javaAgent()).");
+                "requires metrics, but the cluster exports none. Add metrics(Metrics.javaAgent()).");
         problems.addIf(
                 !monitoring.labels().isEmpty() && !monitoring.hasObjects(),
                 "monitoring.label",
@@ -42,7 +42,7 @@ final class MetricsRules {
                 problems.addIf(
                         monitoring.discovery() == Discovery.ANNOTATIONS && key.startsWith("prometheus.io/"),
                         podSet.path() + ".annotation[" + key + "]",
-                        "is written by monitoring.annotations(). Remove one of the two.");
+                        "is already set by monitoring.annotations(). Remove one of the two.");
             }
         }
     }
@@ -50,12 +50,12 @@ final class MetricsRules {
     private static void port(Layout layout, Problems problems, int port) {
         problems.addIf(
                 port < 1024 || port > 65535,
-                port + " is not from 1024 to 65535, as a port of an unprivileged container is. Use e.g. 9404.");
+                port + " is outside the range for unprivileged containers, 1024 to 65535. Use e.g. 9404.");
         problems.addIf(
                 port == Port.JMX
                         || layout.endpoints().stream()
                                 .anyMatch(endpoint -> endpoint.port().number() == port),
-                port + " is a port of Kafka in the same pod. Use another number.");
+                port + " is already used by Kafka in the same pod. Use a different port.");
     }
 
     private static void jar(Problems problems, Metrics.Exporter exporter) {
@@ -63,12 +63,12 @@ final class MetricsRules {
         if (exporter instanceof Metrics.JmxSidecar sidecar && !JmxExporter.isAgent(sidecar)) {
             problems.addIf(
                     !PATH.matcher(jar).matches(),
-                    "\"" + jar + "\" is not an absolute path of a jar in the image. Use e.g."
+                    "\"" + jar + "\" is not an absolute path to a jar in the image. Use e.g."
                             + " \"/opt/jmx_exporter/jmx_prometheus_standalone.jar\".");
         } else {
             problems.addIf(
                     !PATTERN.matcher(jar).matches(),
-                    "\"" + jar + "\" is not an absolute path of a jar, with * and ? as the only wildcards. Use e.g."
+                    "\"" + jar + "\" is not an absolute path to a jar. Only * and ? are allowed as wildcards. Use e.g."
                             + " \"/opt/*/jmx_prometheus_javaagent*.jar\".");
         }
     }

@@ -21,12 +21,14 @@ final class MigrationRules {
         problems.addIf(
                 !cluster.version().line().equals(KafkaVersion.V3_9_1.line()),
                 "coordination",
-                "a migration needs Kafka " + KafkaVersion.V3_9_1 + ", and the version is " + cluster.version()
-                        + ". Use version " + KafkaVersion.V3_9_1 + " until the migration is complete.");
+                "a migration requires Kafka " + KafkaVersion.V3_9_1 + ", but the cluster uses Kafka "
+                        + cluster.version() + ". Use version " + KafkaVersion.V3_9_1
+                        + " until the migration is complete.");
         problems.addIf(
                 cluster.clusterId().isEmpty(),
                 "clusterId",
-                "is missing, and new controllers must have that of the cluster. Add clusterId(…) with what this prints: kubectl exec -n "
+                "is missing. The new controllers need the ID of the running cluster."
+                        + " Add clusterId(…) with the ID that this command prints: kubectl exec -n "
                         + cluster.namespace().name() + " " + layout.brokers().pod(0) + " -c kafka -- "
                         + layout.brokers().scripts().path("kafka-cluster") + " cluster-id "
                         + AdminConfig.server(layout).replace("--command-config", "--config"));
@@ -35,12 +37,13 @@ final class MigrationRules {
             problems.addIf(
                     !protocol.isEmpty() && !protocol.startsWith(KafkaVersion.V3_9_1.line()),
                     brokers.settingPath(RenderedKeys.PROTOCOL_VERSION),
-                    protocol + " is not that of Kafka " + KafkaVersion.V3_9_1
-                            + ", and a migration would wait for ever. Remove it and apply, before you start.");
+                    protocol + " is not the protocol version of Kafka " + KafkaVersion.V3_9_1
+                            + ", so the migration would wait forever. Remove this setting, and apply that change before"
+                            + " you start the migration.");
         }
         problems.addIf(
                 layout.inherited().isPresent(),
                 "security.inherited",
-                "does not go together with a migration. Remove it first.");
+                "cannot be combined with a migration. Remove inherited(…) before you start the migration.");
     }
 }

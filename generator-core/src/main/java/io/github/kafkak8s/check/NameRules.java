@@ -37,7 +37,8 @@ public final class NameRules {
         problems.addIf(
                 layout.cluster().networking().clusterDomain().startsWith("svc."),
                 "networking.clusterDomain",
-                "begins with \"svc\", which the names of services have already: no pod would find another. Leave that out.");
+                "begins with \"svc.\", which is already part of each Service's DNS name."
+                        + " Pods would not find each other. Remove \"svc.\".");
         if (usable) {
             derived(layout, problems);
         }
@@ -63,7 +64,7 @@ public final class NameRules {
     public static void object(Problems problems, String kind, String name) {
         problems.addIf(
                 !LabelRules.isDnsSubdomain(name),
-                quote(name) + " is not a valid name of a " + kind + ": lower-case letters, digits, \"-\" and \".\".");
+                quote(name) + " is not a valid " + kind + " name. Use lower-case letters, digits, \"-\" and \".\".");
     }
 
     /** The name of a namespace may begin with a digit (RFC 1123), unlike the name of a Service. */
@@ -72,16 +73,15 @@ public final class NameRules {
                 !NAMESPACE.matcher(namespace.name()).matches(),
                 "namespace",
                 quote(namespace.name())
-                        + " is not a valid namespace: at most 63 lower-case letters, digits and \"-\", first and last no"
-                        + " \"-\". Use e.g. \"kafka\".");
+                        + " is not a valid namespace name. Use at most 63 lower-case letters, digits and \"-\", with"
+                        + " no \"-\" at either end, e.g. \"kafka\".");
         problems.addIf(
                 namespace.created()
                         && (namespace.name().equals("default")
                                 || namespace.name().startsWith("kube-")),
                 "namespace",
-                quote(namespace.name())
-                        + " belongs to Kubernetes and must not be generated. Use Namespace.existing, or a"
-                        + " namespace of your own.");
+                quote(namespace.name()) + " is reserved by Kubernetes and must not be generated."
+                        + " Use Namespace.existing, or choose a different name.");
     }
 
     private static void derived(Layout layout, Problems problems) {
@@ -101,10 +101,11 @@ public final class NameRules {
                 problems.addIf(
                         excess > 0,
                         given ? podSet.path() + ".name" : "name",
-                        "makes the StatefulSet name " + quote(podSet.name()) + ", "
+                        "results in the StatefulSet name " + quote(podSet.name()) + ", which has "
                                 + podSet.name().length()
-                                + " characters; with more than " + LONGEST_STATEFUL_SET
-                                + " no pod can start (label controller-revision-hash). Shorten it by " + excess + ".");
+                                + " characters. With more than " + LONGEST_STATEFUL_SET
+                                + ", the label controller-revision-hash is too long and pods cannot start. Shorten the name by "
+                                + excess + ".");
                 if (excess <= 0 && label(problems.at(podSet.path() + ".serviceName"), podSet.service())) {
                     host(problems, podSet);
                 }
@@ -176,7 +177,7 @@ public final class NameRules {
         problems.addIf(
                 other != null && !other.equals(path),
                 path,
-                quote(name) + " is also " + other + ". Give each a name of its own.");
+                quote(name) + " is already used by " + other + ". Use a different name.");
     }
 
     /** Whether it is a name that Services can have. */
@@ -208,8 +209,8 @@ public final class NameRules {
         problems.addIf(
                 host.length() > LONGEST_HOST,
                 podSet.path() + ".serviceName",
-                "makes DNS names of up to " + host.length() + " characters; at most " + LONGEST_HOST
-                        + " resolve. Use shorter names, or a shorter networking.clusterDomain.");
+                "results in DNS names of up to " + host.length() + " characters, but DNS allows at most " + LONGEST_HOST
+                        + ". Use shorter names, or a shorter networking.clusterDomain.");
     }
 
     private static String quote(String text) {

@@ -30,18 +30,21 @@ final class NodeIdRules {
         int highest = ids.isInRow() ? NodeIds.highest(podSet.cluster()) : NodeIds.HIGHEST;
         if (!ids.isInRow()) {
             problems.addIf(
-                    ids.first() != 0, podSet.path() + ".firstNodeId", "has no effect beside nodeIds(…). Remove it.");
+                    ids.first() != 0,
+                    podSet.path() + ".firstNodeId",
+                    "has no effect when nodeIds(…) is set. Remove it.");
             here.addIf(
                     ids.each().size() != ids.count() || Set.copyOf(ids.each()).size() != ids.count(),
-                    "the ids " + ids + " are not one for each of the " + ids.count()
-                            + " brokers. Give each pod the id of its meta.properties, and new ones others.");
+                    "the IDs " + ids + " do not give each of the " + ids.count()
+                            + " brokers one unique ID. For existing pods, use the ID in their meta.properties."
+                            + " For new pods, use unused IDs.");
         }
         here.addIf(ids.lowest() < 0, ids.lowest() + " is less than 0. Use at least 0.");
         here.addIf(
                 ids.last() > highest,
-                "the last of the ids " + ids + " is more than " + highest
+                "the IDs " + ids + " exceed the maximum of " + highest
                         + (highest < NodeIds.HIGHEST
-                                ? ", reserved.broker.max.id. Use less, or set that higher."
+                                ? " (reserved.broker.max.id). Use lower IDs, or raise that setting."
                                 : ". Use e.g. " + NodeIds.free(podSet) + "."));
     }
 
@@ -49,8 +52,8 @@ final class NodeIdRules {
         problems.addIf(
                 earlier.nodeIds().overlap(later.nodeIds()),
                 path(later),
-                "the ids " + later.nodeIds() + " and those of " + earlier.path() + ", " + earlier.nodeIds()
-                        + ", overlap: no two nodes may have the same one. Use e.g. " + NodeIds.free(later)
+                "the IDs " + later.nodeIds() + " overlap with the IDs of " + earlier.path() + " (" + earlier.nodeIds()
+                        + "). Each node needs a unique ID. Use e.g. " + NodeIds.free(later)
                         + ".");
     }
 

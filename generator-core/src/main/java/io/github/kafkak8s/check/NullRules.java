@@ -18,7 +18,7 @@ final class NullRules {
 
     private static void check(String path, Object part, Problems problems) {
         if (part == null) {
-            problems.add(path, "is null. Give it a value. Where an Optional has none, use Optional.empty().");
+            problems.add(path, "is null. Set a value, or use Optional.empty() for an Optional without a value.");
         } else if (part instanceof Record parts) {
             // Companions of users may have null.
             if (part.getClass().getName().startsWith(MODEL)) {

@@ -27,8 +27,8 @@ final class QuorumRules {
     private static void majority(Problems problems, String noun, int size, String alternative) {
         problems.addIf(
                 size > MOST_VOTERS,
-                size + " is more than " + MOST_VOTERS + ": each write waits for a majority. Use 3 or 5" + alternative
-                        + ".");
+                size + " is more than " + MOST_VOTERS + ", and each write must wait for a majority. Use 3 or 5"
+                        + alternative + ".");
         if (size >= 1 && size <= MOST_VOTERS && size % 2 == 0) {
             String advice = size == 2 ? "Use 1 or 3" : "Use " + (size - 1) + " or " + (size + 1);
             problems.add(size + " is even; " + noun + " of " + size + " survives no more failures than one of "
@@ -38,11 +38,11 @@ final class QuorumRules {
 
     private static void brokers(Problems problems, int count, int all) {
         Problems here = problems.at("brokers.count");
-        here.addIf(count < 1, count + " is less than 1. Use at least 1, 3 for production.");
+        here.addIf(count < 1, count + " is less than 1. Use at least 1, or at least 3 in production.");
         here.addIf(count > MOST_BROKERS, count + " is more than " + MOST_BROKERS + ". Use several clusters.");
         problems.addIf(
                 count <= MOST_BROKERS && all > MOST_BROKERS,
                 "brokerPools",
-                all + " brokers in all are more than " + MOST_BROKERS + ". Use several clusters.");
+                all + " brokers in total exceed the limit of " + MOST_BROKERS + ". Use several clusters.");
     }
 }

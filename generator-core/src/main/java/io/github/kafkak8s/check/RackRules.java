@@ -20,9 +20,9 @@ final class RackRules {
         podSet.layout().allBrokers().stream()
                 .filter(other -> Racks.of(podSet).isEmpty() && Racks.of(other).isPresent())
                 .findFirst()
-                .ifPresent(other -> here.add("is missing, and " + other.path()
-                        + " has one: while only some brokers have a rack, Kafka's tools, and with ZooKeeper Kafka"
-                        + " itself, assign no replicas. Give all brokers one, or none."));
+                .ifPresent(other -> here.add("is missing, but " + other.path()
+                        + " has a rack. If only some brokers have a rack, Kafka's tools cannot assign replicas."
+                        + " With ZooKeeper, Kafka itself cannot either. Set a rack for all brokers or for none."));
     }
 
     /** Whether the pods are spread over zones, and may run on all nodes. */
@@ -40,29 +40,28 @@ final class RackRules {
                             || !fixed.name().equals(fixed.name().strip())
                             || fixed.name().chars().anyMatch(Character::isISOControl),
                     "\"" + fixed.name()
-                            + "\" is not a valid name of a rack: one line of text, without blanks around it. Use e.g."
-                            + " \"a\".");
+                            + "\" is not a valid rack name. Use one line of text without leading or trailing spaces, e.g. \"a\".");
             problems.adviseIf(
                     podSet.group().count() > 1
                             && isAcrossZones(podSet.group().pods().placement()),
                     "\"" + fixed.name()
-                            + "\" is one rack for brokers that are spread over zones, so Kafka could keep all"
+                            + "\" is a single rack, but the brokers are spread over zones, so Kafka could keep all"
                             + " replicas in one zone. Use Rack.ofZone("
-                            + (knowsZones(podSet) ? ")" : "image) with an image of kubectl")
-                            + ", or name the nodes of that rack with placement(Placement.…onNodes(label, value)).");
+                            + (knowsZones(podSet) ? ")" : "image) with a kubectl image")
+                            + ", or restrict the brokers to that rack's nodes with placement(Placement.…onNodes(label, value)).");
         } else if (rack instanceof Rack.OfZone zone) {
             boolean known = knowsZones(podSet);
             problems.addIf(
                     !known && zone.kubectl().isEmpty(),
-                    "pods know the zone of their node from Kubernetes 1." + Racks.FIRST_MINOR_WITH_ZONES
-                            + " only, and the output must run on "
+                    "pods can read their node's zone only in Kubernetes 1." + Racks.FIRST_MINOR_WITH_ZONES
+                            + " or newer, but the description targets Kubernetes "
                             + podSet.cluster().kubernetes()
-                            + ". Use Rack.ofZone(image) with an image of kubectl, or kubernetes(KubernetesVersion.V1_"
+                            + ". Use Rack.ofZone(image) with a kubectl image, or kubernetes(KubernetesVersion.V1_"
                             + Racks.FIRST_MINOR_WITH_ZONES + ").");
             problems.addIf(
                     known && zone.kubectl().isPresent(),
-                    "the image would have no effect: from Kubernetes 1." + Racks.FIRST_MINOR_WITH_ZONES
-                            + " pods know the zone of their node. Use Rack.ofZone().");
+                    "the kubectl image is not needed. In Kubernetes 1." + Racks.FIRST_MINOR_WITH_ZONES
+                            + " or newer, pods can read their node's zone. Use Rack.ofZone().");
         }
     }
 

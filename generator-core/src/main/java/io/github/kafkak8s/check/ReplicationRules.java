@@ -40,13 +40,14 @@ public final class ReplicationRules {
         if (factor == 1) {
             problems.addIf(
                     minimum > 1,
-                    minimum + " exceeds " + factorKey
-                            + ", 1, and has no effect: Kafka uses the smaller number. Use 1.");
+                    minimum + " has no effect, because " + factorKey
+                            + " is 1 and Kafka uses the smaller number. Use 1.");
         } else {
             problems.addIf(
                     minimum >= factor && factor > 0,
-                    minimum + " leaves no copy to lose of " + factorKey + ", " + factor
-                            + ": one broker down stops every writer with acks=all. Use at most " + (factor - 1) + ".");
+                    minimum + " must be less than " + factorKey + ", which is " + factor
+                            + ". Otherwise, producers with acks=all cannot write while one broker is down. Use at most "
+                            + (factor - 1) + ".");
         }
     }
 

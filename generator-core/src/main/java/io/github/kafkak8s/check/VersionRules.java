@@ -19,16 +19,18 @@ final class VersionRules {
         problems.addIf(
                 zooKeeper && !layout.cluster().version().supportsZooKeeper(),
                 "coordination",
-                "ZooKeeper needs Kafka 3.x, and the version is "
+                "ZooKeeper requires Kafka 3.x, but the cluster uses Kafka "
                         + layout.cluster().version()
-                        + ": Kafka 4.0 removed it. Use version 3.9.1, then KRaft.migration(…); or in a new cluster KRaft.dedicated(3).");
+                        + ". Kafka 4.0 removed ZooKeeper. For an existing cluster, use version 3.9.1, then"
+                        + " KRaft.migration(…). For a new cluster, use KRaft.dedicated(3).");
         problems.addIf(
                 layout.podSets().stream()
                         .anyMatch(podSet -> podSet.isDynamicQuorum()
                                 && !podSet.cluster().version().letsControllersJoin()),
                 "coordination.dynamicQuorum",
-                "needs Kafka 4.2 or newer, where controllers join by themselves, and the version is "
-                        + layout.cluster().version() + ". Upgrade first, then add it.");
+                "requires Kafka 4.2 or newer, where controllers join the quorum automatically."
+                        + " The cluster uses Kafka " + layout.cluster().version()
+                        + ". Upgrade Kafka first, then add dynamicQuorum().");
         layout.externalZooKeeper()
                 .ifPresent(connect -> problems.addIf(
                         !CONNECT.matcher(connect).matches(),
@@ -40,13 +42,13 @@ final class VersionRules {
             problems.addIf(
                     zooKeeper && layout.migration().isEmpty(),
                     "clusterId",
-                    "\"" + id + "\" has no effect with ZooKeeper, which makes the id itself. Remove it.");
+                    "\"" + id + "\" has no effect with ZooKeeper, which generates the cluster ID itself. Remove it.");
             problems.addIf(
                     !CLUSTER_ID.matcher(id).matches(),
                     "clusterId",
-                    "\"" + id
-                            + "\" is not at most 64 letters, digits, \"-\" and \"_\". Take that of meta.properties where brokers"
-                            + " have data, else one from kafka-storage.sh random-uuid.");
+                    "\"" + id + "\" is not a valid cluster ID, which has at most 64 letters, digits, \"-\" and \"_\"."
+                            + " If the brokers have data, use the ID in their meta.properties."
+                            + " Otherwise, create an ID with kafka-storage.sh random-uuid.");
         });
     }
 }

@@ -25,8 +25,8 @@ class BrokerKeyRulesTest {
                         retention.ms=259200000
                         """))))
                 .map(Problem::toString)
-                .containsExactly("brokers.config[retention.ms]: is a key of topics, which brokers ignore. Write theirs:"
-                        + " log.retention.ms=259200000.");
+                .containsExactly("brokers.config[retention.ms]: is a topic setting, which brokers ignore."
+                        + " Use the broker setting log.retention.ms=259200000.");
     }
 
     @ParameterizedTest
@@ -47,17 +47,17 @@ class BrokerKeyRulesTest {
     void aKeyOfTopicsIsRefusedWithTheLineForBrokers(String key, String value, String brokers) {
         assertThat(Check.problems(cluster(KafkaVersion.V3_9_1, c -> c.set(key, value))))
                 .map(Problem::toString)
-                .containsExactly("brokers.config[" + key + "]: is a key of topics, which brokers ignore. Write theirs: "
-                        + brokers + "=" + value + ".");
+                .containsExactly(
+                        "brokers.config[" + key + "]: is a topic setting, which brokers ignore. Use the broker setting "
+                                + brokers + "=" + value + ".");
     }
 
     @Test
     void aKeyOfTopicsThatBrokersHaveNotIsRefused() {
         assertThat(Check.problems(cluster(KafkaVersion.V4_3_1, c -> c.set("remote.storage.enable", "true"))))
                 .map(Problem::toString)
-                .containsExactly(
-                        "brokers.config[remote.storage.enable]: is a key of topics, and brokers have no default"
-                                + " for it. Remove it, and set it on the topic.");
+                .containsExactly("brokers.config[remote.storage.enable]: is a topic setting that has no matching broker"
+                        + " setting. Set it on the topic instead.");
     }
 
     @Test
@@ -74,13 +74,14 @@ class BrokerKeyRulesTest {
                                 + " Remove it.");
         assertThat(Check.problems(cluster(KafkaVersion.V4_0_0, imbalance)))
                 .map(Problem::toString)
-                .containsExactly("brokers.config[leader.imbalance.per.broker.percentage]: was removed after Kafka 3.9,"
-                        + " and the version is 4.0.0. Remove it.");
+                .containsExactly(
+                        "brokers.config[leader.imbalance.per.broker.percentage]: was removed after Kafka 3.9, and"
+                                + " the cluster uses Kafka 4.0.0. Remove the setting.");
         assertThat(Check.problems(cluster(KafkaVersion.V3_9_1, c -> c.shareCoordinatorStateTopicReplicationFactor(1))))
                 .map(Problem::toString)
                 .containsExactly(
-                        "brokers.config[share.coordinator.state.topic.replication.factor]: came with Kafka 4.0,"
-                                + " and the version is 3.9.1. Remove it.");
+                        "brokers.config[share.coordinator.state.topic.replication.factor]: requires Kafka 4.0 or"
+                                + " newer, but the cluster uses Kafka 3.9.1. Remove the setting.");
     }
 
     @Test
@@ -101,9 +102,8 @@ class BrokerKeyRulesTest {
                 .isEmpty();
         assertThat(Check.problems(cluster(KafkaVersion.V4_3_1, c -> c.set("super.userss", "User:a"))))
                 .map(Problem::toString)
-                .containsExactly(
-                        "brokers.config[super.userss]: is not a broker key of Kafka 4.3.1. If a plugin reads it, use"
-                                + " plugin(key, value).");
+                .containsExactly("brokers.config[super.userss]: is not a broker setting in Kafka 4.3.1."
+                        + " If a plugin reads it, use plugin(key, value).");
     }
 
     private static KafkaCluster cluster(KafkaVersion version, UnaryOperator<BrokerConfig> change) {

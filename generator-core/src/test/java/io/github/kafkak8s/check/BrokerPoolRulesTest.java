@@ -31,18 +31,18 @@ class BrokerPoolRulesTest {
         return Stream.of(
                 arguments(
                         dedicated().brokerPool("bulk", Brokers.of(3)),
-                        "brokerPools[bulk].firstNodeId: the ids 0 to 2 and those of brokers, 0 to 2, overlap: no two nodes"
-                                + " may have the same one. Use e.g. 100."),
+                        "brokerPools[bulk].firstNodeId: the IDs 0 to 2 overlap with the IDs of brokers (0 to 2)."
+                                + " Each node needs a unique ID. Use e.g. 100."),
                 arguments(
                         dedicated()
                                 .brokerPool("a", Brokers.of(1).firstNodeId(100))
                                 .brokerPool("b", Brokers.of(2).firstNodeId(99)),
-                        "brokerPools[b].firstNodeId: the ids 99 to 100 and those of brokerPools[a], 100, overlap: no two nodes"
-                                + " may have the same one. Use e.g. 200."),
+                        "brokerPools[b].firstNodeId: the IDs 99 to 100 overlap with the IDs of brokerPools[a] (100)."
+                                + " Each node needs a unique ID. Use e.g. 200."),
                 arguments(
                         dedicated().brokerPool("bulk", Brokers.of(2).firstNodeId(999)),
-                        "coordination.firstNodeId: the ids 1000 to 1002 and those of brokerPools[bulk], 999 to 1000, overlap:"
-                                + " no two nodes may have the same one. Use e.g. 100."),
+                        "coordination.firstNodeId: the IDs 1000 to 1002 overlap with the IDs of brokerPools[bulk]"
+                                + " (999 to 1000). Each node needs a unique ID. Use e.g. 100."),
                 arguments(
                         dedicated()
                                 .coordination(KRaft.dedicated(3).firstNodeId(0))
@@ -53,8 +53,8 @@ class BrokerPoolRulesTest {
                         "brokers.firstNodeId: -1 is less than 0. Use at least 0."),
                 arguments(
                         zooKeeper().brokers(Brokers.of(3).firstNodeId(999)),
-                        "brokers.firstNodeId: the last of the ids 999 to 1001 is more than 1000, reserved.broker.max.id. Use"
-                                + " less, or set that higher."),
+                        "brokers.firstNodeId: the IDs 999 to 1001 exceed the maximum of 1000"
+                                + " (reserved.broker.max.id). Use lower IDs, or raise that setting."),
                 arguments(
                         zooKeeper()
                                 .brokers(Brokers.of(3)
@@ -71,28 +71,29 @@ class BrokerPoolRulesTest {
                                 + " starting with a letter, and no \"-\" at the end. Use e.g. \"orders\"."),
                 arguments(
                         pool("a").brokerPool("a", Brokers.of(1).firstNodeId(200)),
-                        "brokerPools[a]: is listed twice. Give each pool a name of its own."),
+                        "brokerPools[a]: is listed twice. Give each pool a unique name."),
                 arguments(
                         dedicated()
                                 .brokerPool(LONG, Brokers.of(1).firstNodeId(100).name("bulk")),
-                        "brokerPools[" + LONG + "]: the name has 57 characters; at most 56 fit into the label"
-                                + " app.kubernetes.io/component. Shorten it by 1."),
+                        "brokerPools[" + LONG
+                                + "]: the name has 57 characters, but only 56 fit into the label app.kubernetes.io/component."
+                                + " Shorten it by 1."),
                 arguments(
                         pool("a".repeat(40)),
-                        "name: makes the StatefulSet name \"orders-broker-" + "a".repeat(40)
-                                + "\", 54 characters; with more than 52 no pod can start (label controller-revision-hash)."
-                                + " Shorten it by 2."),
+                        "name: results in the StatefulSet name \"orders-broker-" + "a".repeat(40)
+                                + "\", which has 54 characters. With more than 52, the label controller-revision-hash is too"
+                                + " long and pods cannot start. Shorten the name by 2."),
                 arguments(
                         dedicated()
                                 .brokerPool(
                                         "bulk", Brokers.of(1).firstNodeId(100).name("orders-controller")),
-                        "brokerPools[bulk].name: \"orders-controller\" is also coordination.name. Give each a name of its"
-                                + " own.\nbrokerPools[bulk].serviceName: \"orders-controller-headless\" is also"
-                                + " coordination.serviceName. Give each a name of its own."),
+                        "brokerPools[bulk].name: \"orders-controller\" is already used by coordination.name."
+                                + " Use a different name.\nbrokerPools[bulk].serviceName: \"orders-controller-headless\" is"
+                                + " already used by coordination.serviceName. Use a different name."),
                 arguments(
                         dedicated().brokers(Brokers.of(3).label("kafkak8s.github.io/broker", "false")),
-                        "brokers.label[kafkak8s.github.io/broker]: is written by the generator, or"
-                                + " has a meaning for single objects only. Use another key."));
+                        "brokers.label[kafkak8s.github.io/broker]: is set by the generator, or is meant only for"
+                                + " individual objects. Use a different key."));
     }
 
     static Stream<Arguments> counts() {
@@ -104,7 +105,7 @@ class BrokerPoolRulesTest {
                         dedicated()
                                 .brokers(Brokers.of(600))
                                 .brokerPool("bulk", Brokers.of(600).firstNodeId(2000)),
-                        "brokerPools: 1200 brokers in all are more than 1000. Use several clusters."),
+                        "brokerPools: 1200 brokers in total exceed the limit of 1000. Use several clusters."),
                 arguments(
                         KafkaCluster.named("orders")
                                 .brokerPool("bulk", Brokers.of(2).firstNodeId(100)),
@@ -124,13 +125,13 @@ class BrokerPoolRulesTest {
                                 + " brokers.config."),
                 arguments(
                         configured(c -> c.set("num.netwrok.threads", "8")),
-                        "brokerPools[bulk].config[num.netwrok.threads]: is not a broker key of Kafka 4.4.0. Did you"
-                                + " mean num.network.threads?"),
+                        "brokerPools[bulk].config[num.netwrok.threads]: is not a broker setting in Kafka 4.4.0."
+                                + " Did you mean num.network.threads?"),
                 arguments(
                         configured(c -> c.set("log.dirs", "/data")),
-                        "brokerPools[bulk].config[log.dirs]: \"/data\" is not a folder below the mounted volume"
-                                + " /var/lib/kafka/data: what is written there is lost with the pod. Use"
-                                + " \"/var/lib/kafka/data/logs\"."),
+                        "brokerPools[bulk].config[log.dirs]: \"/data\" is not inside the mounted volume"
+                                + " /var/lib/kafka/data. Data written to this folder is lost when the pod is deleted."
+                                + " Use \"/var/lib/kafka/data/logs\"."),
                 arguments(configured(c -> c.set("num.io.threads", "16")), ""));
     }
 

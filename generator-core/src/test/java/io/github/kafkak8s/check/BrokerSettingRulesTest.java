@@ -32,50 +32,49 @@ class BrokerSettingRulesTest {
     }
 
     static Stream<Arguments> keys() {
-        String secret =
-                "is a secret, and no secret passes through the description. Leave it out, or write a reference for a config"
-                        + " provider, e.g. \"${file:/etc/secret/broker.properties:key}\".";
+        String secret = "looks like a secret, and would end up in Git. Store it in a Kubernetes Secret, and refer to"
+                + " it with a config provider, e.g. \"${file:/etc/secret/broker.properties:key}\".";
         return Stream.of(
                 arguments(
                         config(c -> c.set("listeners", "PLAINTEXT://:9092")),
-                        "brokers.config[listeners]: belongs to the generator: it follows from the description, or differs"
-                                + " between the pods. Remove it."),
+                        "brokers.config[listeners]: is set by the generator, which derives it from the description"
+                                + " or sets it for each pod. Remove it."),
                 arguments(
                         config(c -> c.set("retention.ms", "259200000")),
-                        "brokers.config[retention.ms]: is a key of topics, which brokers ignore. Write theirs:"
-                                + " log.retention.ms=259200000."),
+                        "brokers.config[retention.ms]: is a topic setting, which brokers ignore."
+                                + " Use the broker setting log.retention.ms=259200000."),
                 arguments(
                         config(c -> c.set("log.retention.days", "7")),
-                        "brokers.config[log.retention.days]: is not a broker key of Kafka 4.4.0. Write"
-                                + " log.retention.ms=604800000."),
+                        "brokers.config[log.retention.days]: is not a broker setting in Kafka 4.4.0."
+                                + " Use log.retention.ms=604800000."),
                 arguments(
                         config(c -> c.set("offsets.retention.ms", "600000")),
-                        "brokers.config[offsets.retention.ms]: is not a broker key of Kafka 4.4.0. Write"
-                                + " offsets.retention.minutes=10."),
+                        "brokers.config[offsets.retention.ms]: is not a broker setting in Kafka 4.4.0."
+                                + " Use offsets.retention.minutes=10."),
                 arguments(
                         config(c -> c.set("log.segment.gb", "1")),
-                        "brokers.config[log.segment.gb]: is not a broker key of Kafka 4.4.0. Write"
-                                + " log.segment.bytes=1073741824."),
+                        "brokers.config[log.segment.gb]: is not a broker setting in Kafka 4.4.0."
+                                + " Use log.segment.bytes=1073741824."),
                 arguments(
                         config(c -> c.set("max.message.bytes", "1")),
-                        "brokers.config[max.message.bytes]: is a key of topics, which brokers ignore. Write theirs:"
-                                + " message.max.bytes=1."),
+                        "brokers.config[max.message.bytes]: is a topic setting, which brokers ignore."
+                                + " Use the broker setting message.max.bytes=1."),
                 arguments(
                         config(c -> c.set("inter.broker.protocol.version", "3.9")),
-                        "brokers.config[inter.broker.protocol.version]: was removed after Kafka 3.9, and the version is"
-                                + " 4.4.0. Remove it."),
+                        "brokers.config[inter.broker.protocol.version]: was removed after Kafka 3.9, and the cluster"
+                                + " uses Kafka 4.4.0. Remove the setting."),
                 arguments(
                         config(c -> c.set("share.coordinator.threads", "1")).version(KafkaVersion.V3_9_1),
-                        "brokers.config[share.coordinator.threads]: came with Kafka 4.0, and the version is 3.9.1. Remove"
-                                + " it."),
+                        "brokers.config[share.coordinator.threads]: requires Kafka 4.0 or newer, but the cluster"
+                                + " uses Kafka 3.9.1. Remove the setting."),
                 arguments(
                         config(c -> c.set("cruise.control.metrics.topic", "m")),
-                        "brokers.config[cruise.control.metrics.topic]: is not a broker key of Kafka 4.4.0. If a plugin"
-                                + " reads it, use plugin(key, value)."),
+                        "brokers.config[cruise.control.metrics.topic]: is not a broker setting in Kafka 4.4.0."
+                                + " If a plugin reads it, use plugin(key, value)."),
                 arguments(
                         config(c -> c.plugin("num.io.threads", "8")),
-                        "brokers.config.plugin[num.io.threads]: is a key of Kafka itself. Use set(key, value), which"
-                                + " checks it."),
+                        "brokers.config.plugin[num.io.threads]: is a Kafka setting, not a plugin setting."
+                                + " Use set(key, value), which checks the value."),
                 arguments(
                         config(c -> c.set("num.io.threads", "many")),
                         "brokers.config[num.io.threads]: \"many\" is not a whole number."),
@@ -84,7 +83,7 @@ class BrokerSettingRulesTest {
                         "brokers.config[num.io.threads]: \"0\" is less than 1."),
                 arguments(
                         config(c -> c.set("num.io.threads", "3000000000")),
-                        "brokers.config[num.io.threads]: \"3000000000\" does not fit into a Kafka INT."),
+                        "brokers.config[num.io.threads]: \"3000000000\" is out of range for Kafka's type INT."),
                 arguments(
                         config(c -> c.set("log.cleaner.min.cleanable.ratio", "1.5")),
                         "brokers.config[log.cleaner.min.cleanable.ratio]: \"1.5\" is more than 1."),
@@ -100,34 +99,34 @@ class BrokerSettingRulesTest {
                         "brokers.config[delegation.token.secret.key]: " + secret),
                 arguments(
                         config(c -> c.set("ssl.client.auth", "required")),
-                        "brokers.config[ssl.client.auth]: has no effect: no listener has TLS or a login."
-                                + " Remove it, or describe security(…)."),
+                        "brokers.config[ssl.client.auth]: has no effect, because no listener uses TLS or"
+                                + " authentication. Remove it, or add security(…)."),
                 arguments(
                         config(c -> c.set("listener.name.client.plain.sasl.jaas.config", "x")),
-                        "brokers.config[listener.name.client.plain.sasl.jaas.config]: has no effect: no listener has"
-                                + " TLS or a login. Remove it, or describe security(…)."),
+                        "brokers.config[listener.name.client.plain.sasl.jaas.config]: has no effect, because no"
+                                + " listener uses TLS or authentication. Remove it, or add security(…)."),
                 arguments(
                         config(c -> c.set("listener.name.external.max.connections", "5")),
-                        "brokers.config[listener.name.external.max.connections]: names no listener of the cluster with a"
-                                + " key of Kafka 4.4.0. The listeners are replication, client, controller."),
+                        "brokers.config[listener.name.external.max.connections]: must contain the name of a"
+                                + " listener, followed by a setting of Kafka 4.4.0."
+                                + " The listeners are replication, client, controller."),
                 arguments(
                         config(c -> c.set("zookeeper.connection.timeout.ms", "9000"))
                                 .version(KafkaVersion.V3_9_1),
                         "brokers.config[zookeeper.connection.timeout.ms]: has no effect without ZooKeeper. Remove it."),
                 arguments(
                         config(c -> c.set("super.users", "User:a").plugin("super.users", "User:b")),
-                        "brokers.config.plugin[super.users]: is given with set(key, value), too. Remove one of them."),
+                        "brokers.config.plugin[super.users]: is also set with set(key, value). Remove one of the two."),
                 arguments(config(c -> c.set("config.providers", "file")).version(KafkaVersion.V3_9_1), ""),
                 arguments(config(c -> c.plugin("my.password", "x")), "brokers.config.plugin[my.password]: " + secret),
                 arguments(
                         config(c -> c.plugin("a b", "x")),
-                        "brokers.config.plugin[a b]: is not a valid key: letters, digits, \".\", \"-\" and \"_\""
-                                + " only."),
+                        "brokers.config.plugin[a b]: is not a valid key. Use only letters, digits, \".\", \"-\" and \"_\"."),
                 arguments(
                         config(c -> c.set("delegation.token.secret.key", "${file:/etc/broker.properties:key}")),
-                        "brokers.config[delegation.token.secret.key]: refers to the config provider file, which"
-                                + " config.providers does not name. Add set(\"config.providers\", \"file\") and the class of"
-                                + " the provider."),
+                        "brokers.config[delegation.token.secret.key]: refers to the config provider file, which is"
+                                + " not listed in config.providers. Add set(\"config.providers\", \"file\"), and set the"
+                                + " provider's class."),
                 arguments(
                         config(c -> c.set("delegation.token.secret.key", "${file:/etc/broker.properties:key}")
                                 .set("config.providers", "file")
@@ -143,45 +142,47 @@ class BrokerSettingRulesTest {
                 arguments(config(c -> c.set("listener.name.client.max.connections", "5")), ""),
                 arguments(
                         config(c -> c.set(AUTHORIZER, OF_KRAFT)),
-                        "brokers.config[authorizer.class.name]: lets nobody in, not even the brokers: without TLS and"
-                                + " logins, all of them are User:ANONYMOUS. Set super.users=User:ANONYMOUS, separated from"
-                                + " others by \";\", or allow.everyone.if.no.acl.found=true."),
+                        "brokers.config[authorizer.class.name]: locks out all clients and even the brokers: without"
+                                + " TLS and authentication, they connect as User:ANONYMOUS."
+                                + " Set super.users=User:ANONYMOUS (separate further users with \";\"), or set"
+                                + " allow.everyone.if.no.acl.found=true."),
                 arguments(
                         config(c -> c.set(AUTHORIZER, OF_KRAFT).set("super.users", "User:ANONYMOUS;admin")),
-                        "brokers.config[super.users]: \"admin\" is not a principal, and Kafka does not start. Write e.g."
-                                + " \"User:ANONYMOUS;User:admin\"."),
+                        "brokers.config[super.users]: \"admin\" is not a valid principal, so Kafka would not start."
+                                + " Use e.g. \"User:ANONYMOUS;User:admin\"."),
                 arguments(
                         config(c -> c.set("log.retention.ms", "168")),
-                        "brokers.config[log.retention.ms]: deletes every record after less than a second. Use"
-                                + " log.retention.hours=168, if you mean hours."),
+                        "brokers.config[log.retention.ms]: deletes every record after less than a second."
+                                + " Use log.retention.hours=168 if you mean hours."),
                 arguments(
                         config(c -> c.set("remote.log.storage.system.enable", "true")
                                 .set("log.local.retention.ms", "2592000000")),
-                        "brokers.config[remote.log.storage.system.enable]: does not work without"
-                                + " remote.log.storage.manager.class.name, the class that stores segments. Set it, too.\n"
-                                + "brokers.config[log.local.retention.ms]: brokers would keep more on their disks,"
-                                + " log.local.retention.ms=2592000000, than Kafka keeps at all,"
-                                + " log.retention.ms=604800000, and do not start. Change one of them."),
+                        "brokers.config[remote.log.storage.system.enable]: requires"
+                                + " remote.log.storage.manager.class.name, the class that stores remote segments."
+                                + " Add that setting.\nbrokers.config[log.local.retention.ms]: the local retention"
+                                + " (log.local.retention.ms=2592000000) exceeds the total retention"
+                                + " (log.retention.ms=604800000), so the brokers would not start. Change one of the two."),
                 arguments(
                         config(c -> c.set("remote.log.storage.system.enable", "true")
                                 .set("remote.log.storage.manager.class.name", "com.example.Storage")
                                 .set("log.retention.hours", "24")
                                 .set("log.local.retention.ms", "86400001")),
-                        "brokers.config[log.local.retention.ms]: brokers would keep more on their disks,"
-                                + " log.local.retention.ms=86400001, than Kafka keeps at all, log.retention.ms=86400000,"
-                                + " and do not start. Change one of them."),
+                        "brokers.config[log.local.retention.ms]: the local retention"
+                                + " (log.local.retention.ms=86400001) exceeds the total retention (log.retention.ms=86400000),"
+                                + " so the brokers would not start. Change one of the two."),
                 arguments(
                         config(c -> c.set("remote.log.storage.system.enable", "true")
                                 .set("remote.log.storage.manager.class.name", "com.example.Storage")
                                 .plugin("rlmm.config.remote.log.metadata.topic.replication.factor", "5")),
-                        "brokers.config.plugin[rlmm.config.remote.log.metadata.topic.replication.factor]: 5 exceeds the number"
-                                + " of brokers, 3, and Kafka cannot make its list of remote segments. Use at most 3, or remove it."),
+                        "brokers.config.plugin[rlmm.config.remote.log.metadata.topic.replication.factor]: 5 exceeds"
+                                + " the number of brokers, 3, so Kafka cannot create the topic that lists remote segments."
+                                + " Use at most 3, or remove it."),
                 arguments(
                         config(c -> c.set("remote.log.storage.system.enable", "true")
                                 .set("remote.log.storage.manager.class.name", "com.example.Storage")
                                 .set("remote.log.metadata.manager.listener.name", "CONTROLLER")),
-                        "brokers.config[remote.log.metadata.manager.listener.name]: \"CONTROLLER\" is not a listener of the"
-                                + " brokers, which do not start. Remove it, or use one of REPLICATION, CLIENT."),
+                        "brokers.config[remote.log.metadata.manager.listener.name]: \"CONTROLLER\" is not a broker"
+                                + " listener, so the brokers would not start. Remove this setting, or use one of REPLICATION, CLIENT."),
                 arguments(
                         config(c -> c.set("remote.log.storage.system.enable", "true")
                                 .set("remote.log.storage.manager.class.name", "com.example.Storage")
@@ -197,8 +198,8 @@ class BrokerSettingRulesTest {
                                                         .set(
                                                                 "remote.log.storage.manager.class.name",
                                                                 "com.example.Storage"))),
-                        "brokerPools[bulk].config[remote.log.storage.system.enable]: is not set for all brokers, so Kafka"
-                                + " does not find the list of remote segments. Set it in brokers.config."),
+                        "brokerPools[bulk].config[remote.log.storage.system.enable]: is not set for all brokers, so"
+                                + " Kafka cannot find the topic that lists remote segments. Set it in brokers.config."),
                 arguments(
                         config(c -> c.set("remote.log.storage.system.enable", "true")
                                 .set("remote.log.storage.manager.class.name", "com.example.Storage")
@@ -233,12 +234,12 @@ class BrokerSettingRulesTest {
                 arguments(config(c -> c.defaultReplicationFactor(2)), ""),
                 arguments(
                         config(c -> c.minInsyncReplicas(3)),
-                        "brokers.config[min.insync.replicas]: 3 leaves no copy to lose of default.replication.factor, 3:"
-                                + " one broker down stops every writer with acks=all. Use at most 2."),
+                        "brokers.config[min.insync.replicas]: 3 must be less than default.replication.factor, which"
+                                + " is 3. Otherwise, producers with acks=all cannot write while one broker is down. Use at most 2."),
                 arguments(
                         brokers(b -> b.count(1).config(c -> c.minInsyncReplicas(2))),
-                        "brokers.config[min.insync.replicas]: 2 exceeds default.replication.factor, 1, and has no effect:"
-                                + " Kafka uses the smaller number. Use 1."));
+                        "brokers.config[min.insync.replicas]: 2 has no effect, because default.replication.factor is"
+                                + " 1 and Kafka uses the smaller number. Use 1."));
     }
 
     @Test

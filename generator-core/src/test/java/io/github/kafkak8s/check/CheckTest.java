@@ -32,7 +32,7 @@ class CheckTest {
                         orders: 3 problems
                           coordination.size: 4 is even; an ensemble of 4 survives no more failures than one of 3. Use 3 or 5.
                           brokers.config[default.replication.factor]: 6 exceeds the 5 brokers. Use at most 5.
-                          brokers.config[num.netwrok.threads]: is not a broker key of Kafka 3.9.1. Did you mean num.network.threads?""");
+                          brokers.config[num.netwrok.threads]: is not a broker setting in Kafka 3.9.1. Did you mean num.network.threads?""");
     }
 
     /** Whatever somebody pasted, the start and the end of a message can be read. */

@@ -50,46 +50,50 @@ class CombinationRulesTest {
                 config(
                         "log.retention.hours=72\nlog.retention.ms=1000",
                         "log.retention.hours",
-                        "has no effect, since log.retention.ms is set. Remove one of them."),
+                        "has no effect, because log.retention.ms overrides it. Remove one of the two."),
                 config(
                         "max.connections.per.ip=0",
-                        "0 lets in only the hosts of max.connections.per.ip.overrides, which names none. Use at least 1, or"
-                                + " name hosts there."),
+                        "0 allows connections only from the hosts in max.connections.per.ip.overrides, which is"
+                                + " empty. Use at least 1, or list hosts in that setting."),
                 config(
                         "cordoned.log.dirs=/data",
-                        "\"/data\" names a folder that is not in log.dirs. Use one of /var/lib/kafka/data/logs, or \"*\"."),
+                        "\"/data\" contains a folder that is not in log.dirs."
+                                + " Use one of /var/lib/kafka/data/logs, or \"*\"."),
                 config(
                         "log.cleaner.threads=200",
-                        "leaves less than 1Mi of log.cleaner.dedupe.buffer.size for each of log.cleaner.threads, and Kafka does"
-                                + " not start. Use a buffer of at least 209715400 bytes, or fewer threads."),
-                config("client.quota.callback.class=a,b", "\"a,b\" is not the name of a class."),
+                        "leaves less than 1Mi of log.cleaner.dedupe.buffer.size per cleaner thread"
+                                + " (log.cleaner.threads), so Kafka would not start."
+                                + " Use a buffer of at least 209715400 bytes, or fewer threads."),
+                config("client.quota.callback.class=a,b", "\"a,b\" is not a valid class name."),
                 config(
                         "zookeeper.connect=zk:2181",
-                        "is about ZooKeeper, which Kafka 4.0 removed, and the version is 4.4.0. Remove it."),
+                        "is a ZooKeeper setting. Kafka 4.0 removed ZooKeeper, and the cluster uses Kafka 4.4.0."
+                                + " Remove the setting."),
                 arguments(
                         brokers(b -> b.config(c -> c.logCleanerDedupeBuffer(Size.mebibytes(2000)))),
                         "brokers.resources.memory: 2Gi is too little for a broker to start: its log cleaner alone takes 2000Mi"
                                 + " of the heap (log.cleaner.dedupe.buffer.size). Use at least 4128Mi."),
                 arguments(
                         brokers(b -> b.annotation("a", "x".repeat(1_000_000))),
-                        "brokers.annotation: the annotations have 1000001 bytes, and Kubernetes takes at most 262144 of an"
-                                + " object. Use a file of a ConfigMap."),
+                        "brokers.annotation: the annotations total 1000001 bytes, but Kubernetes allows at most"
+                                + " 262144 per object. Move large values into a ConfigMap."),
                 arguments(
                         brokers(b -> b.env("A", "x".repeat(131_070))),
-                        "brokers.env[A]: has 131072 bytes with its name, and Linux starts no program with more than 131071 in"
-                                + " one variable. Use a file of a ConfigMap."),
+                        "brokers.env[A]: has 131072 bytes including its name, but Linux allows at most 131071 per"
+                                + " environment variable. Mount the value as a file from a ConfigMap."),
                 arguments(
                         brokers(b -> Stream.of("A", "B", "C", "D", "E")
                                 .reduce(b, (before, name) -> before.env(name, "x".repeat(100_000)), (x, y) -> y)),
-                        "brokers.env: has 500010 bytes, and Kubernetes stores no object of more than 1.5 MiB. Use at most"
-                                + " 500000, and files of a ConfigMap for the rest."),
+                        "brokers.env: has 500010 bytes, and Kubernetes limits a whole object to 1.5 MiB."
+                                + " Use at most 500000 bytes, and mount the rest as files from a ConfigMap."),
                 arguments(
                         brokers(b -> b.env("A", "x\0")),
-                        "brokers.env[A]: the value has a character NUL, where Linux would end it. Remove it."),
+                        "brokers.env[A]: the value contains a NUL character, where Linux would cut it off."
+                                + " Remove the character."),
                 arguments(
                         brokers(b -> b.config(c -> c.plugin("a", "x".repeat(900_000)))),
-                        "brokers.config: has 900003 characters, and a ConfigMap holds 1 MiB with all its files. Use at most"
-                                + " 900000."),
+                        "brokers.config: has 900003 characters, but all files of a ConfigMap must fit into 1 MiB."
+                                + " Use at most 900000."),
                 arguments(
                         brokers(b -> b.storage(Storage.jbod(Storage.claim(GIB), Storage.claim(GIB)))
                                 .volume(PodVolume.emptyDir("x", GIB))
@@ -99,50 +103,53 @@ class CombinationRulesTest {
                 arguments(
                         brokers(b -> b.volume(PodVolume.claim("x", "data-a-broker-0"))
                                 .mount("x", "/x")),
-                        "brokers.volume[x]: the claim \"data-a-broker-0\" is also brokers.storage. Mount the generator's own"
-                                + " volume for reading, or use another claim."),
+                        "brokers.volume[x]: the volume claim \"data-a-broker-0\" is already used by brokers.storage."
+                                + " Mount the generated volume read-only, or use a different claim."),
                 arguments(
                         brokers(b -> b.count(1).storage(Storage.existingClaim("data-a-controller-0"))),
-                        "brokers.storage: the claim \"data-a-controller-0\" is also coordination.storage. Give each volume a"
-                                + " claim of its own."),
+                        "brokers.storage: the volume claim \"data-a-controller-0\" is already used by"
+                                + " coordination.storage. Give each volume its own claim."),
                 arguments(
                         brokers(b -> b.count(1)
                                 .storage(Storage.hostPath(GIB, "/data/a"))
                                 .claimRetention(Policy.DELETE, Policy.DELETE)),
-                        "brokers.claimRetention: deletes claims of volumes on nodes: the records stay, but no pod gets them"
-                                + " before somebody releases each volume by hand. Remove it."),
+                        "brokers.claimRetention: would delete the claims of node-local volumes."
+                                + " The records would remain, but pods could not use them until you release each volume"
+                                + " manually. Remove this option."),
                 arguments(
                         brokers(b -> b.name("a-b"))
                                 .coordination(KRaft.dedicated(1)
                                         .name("b")
                                         .storage(Storage.claim(GIB).named("data-a"))),
-                        "brokers.storage: makes the claim \"data-a-b-0\", as coordination.storage does, and both would write to one"
-                                + " volume. Give one another name."),
+                        "brokers.storage: creates the same volume claim \"data-a-b-0\" as coordination.storage, so"
+                                + " both would write to one volume. Rename one of the two."),
                 arguments(
                         brokers(b -> b.count(1)
                                 .storage(Storage.local(GIB, LocalVolume.on("a", "/mnt/a")))
                                 .placement(Placement.anywhere().onNodes("kubernetes.io/hostname", "b"))),
-                        "brokers.placement.onNodes[kubernetes.io/hostname]: keeps the pods away from a, which has the disk of one"
-                                + " (Storage.local): it would stay Pending. Remove it."),
+                        "brokers.placement.onNodes[kubernetes.io/hostname]: excludes the node a, which holds a pod's"
+                                + " disk (Storage.local). That pod would stay Pending. Remove this condition."),
                 arguments(
                         brokers(b -> b.resources(Resources.of(Cpu.of("500"), Size.gibibytes(2)))),
-                        "brokers.resources.cpu: 500 cores are more than any pod of a cluster can use; a number without a unit is"
-                                + " cores. Use at most 256, or write thousandths, e.g. \"500m\"."),
+                        "brokers.resources.cpu: 500 cores are more than a pod can use."
+                                + " A number without a unit means cores. Use at most 256, or write millicores, e.g. \"500m\"."),
                 arguments(
                         brokers(b -> b.storage(Storage.claim(GIB).annotation("a", "password=hunter2"))),
-                        "brokers.storage.annotation[a]: looks like a secret, and everybody who may see the object reads it. Leave it"
-                                + " out, or name a Secret, if its reader can use one."),
+                        "brokers.storage.annotation[a]: looks like a secret, and would end up in Git."
+                                + " Store it in a Kubernetes Secret, and refer to that Secret if your tool supports it."
+                                + " Anyone who can view an object can read its annotations."),
                 config(
                         "config.providers=file\nmetric.reporters=${file:/a:b}",
                         "metric.reporters",
-                        "refers to the config provider file, whose class is missing, and Kafka would take the reference itself for the"
-                                + " value. Add config.providers.file.class."),
+                        "refers to the config provider file, whose class is not set."
+                                + " Kafka would use the reference as a literal value. Set config.providers.file.class."),
                 arguments(
                         brokers(b -> b.jvmOption("-mx4g")),
                         "brokers.jvmOption[-mx4g]: sets the heap. Use heap or heapPercent."),
                 arguments(
                         brokers(b -> b.jvmOption("--list-modules")),
-                        "brokers.jvmOption[--list-modules]: replaces or ends what the image's scripts start. Remove it."));
+                        "brokers.jvmOption[--list-modules]: would replace or stop the program that the image's"
+                                + " scripts start. Remove it."));
     }
 
     @ParameterizedTest

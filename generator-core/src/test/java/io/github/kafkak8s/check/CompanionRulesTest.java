@@ -80,52 +80,53 @@ class CompanionRulesTest {
                         "companions[telegraf]: refers to a variable that nobody sets. Add envFromSecret."),
                 arguments(
                         KRAFT.companions(Telegraf.to("[[outputs.http]]\nAuthorization = \"Bearer abcdef0123\"")),
-                        "companions[telegraf].files[telegraf.conf]: looks like it has a secret"),
+                        "companions[telegraf].files[telegraf.conf]: contains text that looks like a secret"),
                 arguments(
                         KRAFT.companions(KafkaExporter.standard().groups("^(?!console)")),
                         "companions[kafka-exporter]: \"^(?!console)\" is no regular expression of Go"),
                 arguments(
                         KRAFT.companions(KafkaExporter.standard().peers(NetworkPeer.ownNamespace())),
-                        "companions[kafka-exporter].peers: has no effect"),
+                        "companions[kafka-exporter].peers: have no effect, because the companion has no ports"),
                 arguments(
                         KRAFT.networking(n -> n.networkPolicies(false))
                                 .companions(KafbatUi.login("a").peers(NetworkPeer.namespace("ops"))),
-                        "companions[kafbat-ui].peers: have no effect without NetworkPolicies, and everyone could connect."),
+                        "companions[kafbat-ui].peers: have no effect without NetworkPolicies, so anyone could connect."),
                 arguments(KRAFT.companions(KontrolAgent.of(IMAGE)), "companions[kontrol]: has no valid masters"),
                 arguments(
                         KRAFT.companions(KontrolAgent.of(IMAGE, "a").app("a\"b")),
                         "companions[kontrol]: has an app or a role that is no value of a label."),
                 arguments(
                         KRAFT.companions(KafbatUi.login("a"), KafbatUi.login("b")),
-                        "companions[kafbat-ui]: has the name of another companion"),
+                        "companions[kafbat-ui]: has the same name as another companion"),
                 arguments(
                         KRAFT.companions(new Own("dashboard", false, "web", 80)),
-                        "companions[dashboard]: has the name of another companion, or of a part of the cluster."),
+                        "companions[dashboard]: has the same name as another companion or a part of the cluster."),
                 arguments(
                         KRAFT.companions(new Own("own", true, "web", 9092)),
-                        "companions[own].port[web]: 9092 is the port client of the same pod, too."),
+                        "companions[own].port[web]: 9092 is already used by the port client in the same pod."),
                 arguments(
                         KRAFT.companions(new Own("own", false, "web", 0)),
-                        "companions[own].port[web]: 0 is not from 1 to 65535"),
+                        "companions[own].port[web]: 0 is outside the range 1 to 65535"),
                 arguments(
                         KRAFT.listeners(Listener.plaintext("out", 9094)
                                         .access(Access.loadBalancers("x.example.com"))
                                         .acceptOpen())
                                 .companions(KafkaExporter.standard()),
-                        "companions[kafka-exporter]: finds only listeners that send it to addresses outside."),
+                        "companions[kafka-exporter]: needs an internal listener, but all listeners advertise"
+                                + " addresses outside Kubernetes."),
                 arguments(
                         SECURED.security(s -> s.acls(false)).companions(KafkaExporter.standard()),
-                        "Remove security.acls(false), or the companion."),
+                        "Remove security.acls(false), or remove the companion."),
                 arguments(
                         KafkaCluster.named("orders").monitoring(m -> m.podMonitor()),
-                        "monitoring: has no metrics to show. Add metrics(Metrics.javaAgent())."),
+                        "monitoring: requires metrics, but the cluster exports none. Add metrics(Metrics.javaAgent())."),
                 arguments(
                         KRAFT.monitoring(m -> m.label("release", "x")),
                         "monitoring.label: has no effect without podMonitor(), alerts() or dashboard()."),
                 arguments(
                         KRAFT.brokers(KRAFT.brokers().annotation("prometheus.io/port", "1"))
                                 .monitoring(m -> m.annotations()),
-                        "brokers.annotation[prometheus.io/port]: is written by monitoring.annotations()."));
+                        "brokers.annotation[prometheus.io/port]: is already set by monitoring.annotations()."));
     }
 
     @ParameterizedTest

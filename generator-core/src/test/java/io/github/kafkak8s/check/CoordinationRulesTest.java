@@ -30,8 +30,9 @@ class CoordinationRulesTest {
         return Stream.of(
                 arguments(
                         kraft().coordination(ZooKeeper.ensemble(3)),
-                        "coordination: ZooKeeper needs Kafka 3.x, and the version is 4.4.0: Kafka 4.0 removed it. Use"
-                                + " version 3.9.1, then KRaft.migration(…); or in a new cluster KRaft.dedicated(3)."),
+                        "coordination: ZooKeeper requires Kafka 3.x, but the cluster uses Kafka 4.4.0."
+                                + " Kafka 4.0 removed ZooKeeper. For an existing cluster, use version 3.9.1, then"
+                                + " KRaft.migration(…). For a new cluster, use KRaft.dedicated(3)."),
                 arguments(
                         zooKeeper(ZooKeeper.external("zk-0.zk")),
                         "coordination.connect: \"zk-0.zk\" is not a valid ZooKeeper connect string. Write hosts with"
@@ -47,32 +48,33 @@ class CoordinationRulesTest {
                 arguments(zooKeeper(ZooKeeper.external("[2001:db8::1]:2181,zk:2181/orders")), ""),
                 arguments(
                         kraft().coordination(KRaft.dedicated(3).firstNodeId(Integer.MAX_VALUE)),
-                        "coordination.firstNodeId: the last of the ids 2147483647 to 2147483649 is more than 1000000. Use e.g."
-                                + " 100."),
+                        "coordination.firstNodeId: the IDs 2147483647 to 2147483649 exceed the maximum of 1000000."
+                                + " Use e.g. 100."),
                 arguments(
                         kraft().clusterId("my cluster"),
-                        "clusterId: \"my cluster\" is not at most 64 letters, digits, \"-\" and \"_\". Take that of"
-                                + " meta.properties where brokers have data, else one from kafka-storage.sh random-uuid."),
+                        "clusterId: \"my cluster\" is not a valid cluster ID, which has at most 64 letters, digits,"
+                                + " \"-\" and \"_\". If the brokers have data, use the ID in their meta.properties."
+                                + " Otherwise, create an ID with kafka-storage.sh random-uuid."),
                 arguments(
                         kraft().brokers(Brokers.of(3).nodeIds(7, 5)),
-                        "brokers.nodeIds: the ids 7, 5 are not one for each of the 3 brokers. Give each pod the id of its"
-                                + " meta.properties, and new ones others."),
+                        "brokers.nodeIds: the IDs 7, 5 do not give each of the 3 brokers one unique ID."
+                                + " For existing pods, use the ID in their meta.properties. For new pods, use unused IDs."),
                 arguments(
                         kraft().brokers(Brokers.of(3).firstNodeId(4).nodeIds(7, 5, 6)),
-                        "brokers.firstNodeId: has no effect beside nodeIds(…). Remove it."),
+                        "brokers.firstNodeId: has no effect when nodeIds(…) is set. Remove it."),
                 arguments(
                         kraft().coordination(KRaft.dedicated(3).firstNodeId(100))
                                 .brokers(Brokers.of(3).nodeIds(7, 101, 5)),
-                        "coordination.firstNodeId: the ids 100 to 102 and those of brokers, 7, 101, 5, overlap: no two nodes may"
-                                + " have the same one. Use e.g. 0."),
+                        "coordination.firstNodeId: the IDs 100 to 102 overlap with the IDs of brokers (7, 101, 5)."
+                                + " Each node needs a unique ID. Use e.g. 0."),
                 arguments(
                         zooKeeper(ZooKeeper.ensemble(3)).clusterId("AAAAAAAAAAAAAAAAAAAAAA"),
-                        "clusterId: \"AAAAAAAAAAAAAAAAAAAAAA\" has no effect with ZooKeeper, which makes the id itself."
-                                + " Remove it."),
+                        "clusterId: \"AAAAAAAAAAAAAAAAAAAAAA\" has no effect with ZooKeeper, which generates the"
+                                + " cluster ID itself. Remove it."),
                 arguments(
                         kraft().coordination(KRaft.dedicated(3).firstNodeId(2)),
-                        "coordination.firstNodeId: the ids 2 to 4 and those of brokers, 0 to 2, overlap: no two nodes may have"
-                                + " the same one. Use e.g. 100."));
+                        "coordination.firstNodeId: the IDs 2 to 4 overlap with the IDs of brokers (0 to 2)."
+                                + " Each node needs a unique ID. Use e.g. 100."));
     }
 
     static Stream<Arguments> counts() {
@@ -86,7 +88,8 @@ class CoordinationRulesTest {
                         "brokers.count: 4 is even; a quorum of 4 survives no more failures than one of 3. Use 3 or 5, or"
                                 + " in a new cluster KRaft.dedicated(3)."),
                 arguments(
-                        brokers(b -> b.count(0)), "brokers.count: 0 is less than 1. Use at least 1, 3 for production."),
+                        brokers(b -> b.count(0)),
+                        "brokers.count: 0 is less than 1. Use at least 1, or at least 3 in production."),
                 arguments(
                         brokers(b -> b.count(1001))
                                 .coordination(KRaft.dedicated(3).firstNodeId(2000)),
@@ -97,8 +100,8 @@ class CoordinationRulesTest {
                                         .access(Access.loadBalancers("example.com"))
                                         .acceptOpen()),
                         """
-                        brokers.firstNodeId: the last of the ids 0 to 2147483646 is more than 1000000. Use e.g. 0.
-                        brokers.count: 2147483647 is more than 9: each write waits for a majority. Use 3 or 5, or in a new cluster KRaft.dedicated(3).
+                        brokers.firstNodeId: the IDs 0 to 2147483646 exceed the maximum of 1000000. Use e.g. 0.
+                        brokers.count: 2147483647 is more than 9, and each write must wait for a majority. Use 3 or 5, or in a new cluster KRaft.dedicated(3).
                         brokers.count: 2147483647 is more than 1000. Use several clusters."""));
     }
 }

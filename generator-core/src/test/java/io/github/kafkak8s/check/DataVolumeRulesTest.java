@@ -33,39 +33,40 @@ class DataVolumeRulesTest {
         return Stream.of(
                 arguments(
                         brokers(b -> b.count(1).storage(Storage.emptyDir())),
-                        "brokers.storage: emptyDir with a replication factor of 1 loses all records with one pod. Use"
-                                + " Storage.claim, more brokers, or acceptDataLoss()."),
+                        "brokers.storage: emptyDir with a replication factor of 1 loses all of a broker's records"
+                                + " when its pod is deleted. Use Storage.claim, more brokers, or acceptDataLoss()."),
                 arguments(
                         zooKeeper(ZooKeeper.ensemble(1).storage(Storage.emptyDir())),
-                        "coordination.storage: emptyDir with a single pod loses all metadata with that pod. Use"
-                                + " Storage.claim, 3 pods, or acceptDataLoss()."),
+                        "coordination.storage: emptyDir with a single pod loses all metadata when that pod is"
+                                + " deleted. Use Storage.claim, 3 pods, or acceptDataLoss()."),
                 arguments(
                         brokers(b -> b.storage(Storage.claim(Size.of("250")))),
-                        "brokers.storage: 250 is too little for any log; a number without a unit is bytes. Use at least"
-                                + " 10Mi, e.g. \"250Gi\"."),
+                        "brokers.storage: 250 is too small for any log. A number without a unit means bytes."
+                                + " Use at least 10Mi, e.g. \"250Gi\"."),
                 arguments(
                         brokers(b -> b.storage(Storage.claim(GI).storageClass("Fast SSD"))),
-                        "brokers.storage.storageClass: \"Fast SSD\" is not a valid name of a StorageClass: lower-case"
-                                + " letters, digits, \"-\" and \".\". Leave it out for the default class."),
+                        "brokers.storage.storageClass: \"Fast SSD\" is not a valid StorageClass name."
+                                + " Use lower-case letters, digits, \"-\" and \".\", or omit the name to use the default class."),
                 arguments(
                         brokers(b -> b.mountPath("/var/lib/kafka")),
-                        "brokers.mountPath: \"/var/lib/kafka\" is above /var/lib/kafka/data, which the image declares as"
-                                + " a volume of its own: the records written there would be lost with the pod. Use"
-                                + " \"/var/lib/kafka/data\"."),
+                        "brokers.mountPath: \"/var/lib/kafka\" is a parent of /var/lib/kafka/data, which the image"
+                                + " declares as a separate volume. Records written there would be lost when the pod is"
+                                + " deleted. Use \"/var/lib/kafka/data\"."),
                 arguments(
                         zooKeeper(ZooKeeper.ensemble(3).image(Image.of("zk:1").volumes("/data/version-2"))),
-                        "coordination.image: \"/data\" is above /data/version-2, which the image declares as a volume of its"
-                                + " own: the records written there would be lost with the pod. Use an image without it."),
+                        "coordination.image: \"/data\" is a parent of /data/version-2, which the image declares as a"
+                                + " separate volume. Records written there would be lost when the pod is deleted."
+                                + " Use an image that does not declare this volume."),
                 arguments(
                         config(c -> c.set("log.dirs", "/var/lib/kafka/data/a,/var/lib/kafka/data/a/b")),
-                        "brokers.config[log.dirs]: \"/var/lib/kafka/data/a/b\" and \"/var/lib/kafka/data/a\" are one place."
-                                + " Use separate folders."),
+                        "brokers.config[log.dirs]: \"/var/lib/kafka/data/a/b\" and \"/var/lib/kafka/data/a\""
+                                + " overlap. Use separate folders."),
                 arguments(brokers(b -> b.mountPath("/var/lib/kafka/data/vol1")), ""),
                 // Longer than what a pattern that calls itself for each folder has a stack for.
                 arguments(brokers(b -> b.mountPath("/a".repeat(10_000))), ""),
                 arguments(
                         kraft().coordination(KRaft.dedicated(3).mountPath("data")),
-                        "coordination.mountPath: \"data\" is not an absolute path without \"..\". Use e.g."
+                        "coordination.mountPath: \"data\" must be an absolute path without \"..\". Use e.g."
                                 + " \"/var/lib/kafka/data\"."),
                 arguments(
                         brokers(b -> b.mountPath("/run")),
@@ -73,13 +74,13 @@ class DataVolumeRulesTest {
                                 + " \"/var/lib/kafka/data\"."),
                 arguments(
                         config(c -> c.set("log.dirs", "/var/lib/kafka/data/a,/tmp/kafka-logs")),
-                        "brokers.config[log.dirs]: \"/tmp/kafka-logs\" is not a folder below the mounted volume"
-                                + " /var/lib/kafka/data: what is written there is lost with the pod. Use"
-                                + " \"/var/lib/kafka/data/logs\"."),
+                        "brokers.config[log.dirs]: \"/tmp/kafka-logs\" is not inside the mounted volume"
+                                + " /var/lib/kafka/data. Data written to this folder is lost when the pod is deleted."
+                                + " Use \"/var/lib/kafka/data/logs\"."),
                 arguments(
                         config(c -> c.set("log.dirs", "/var/lib/kafka/data")),
-                        "brokers.config[log.dirs]: \"/var/lib/kafka/data\" is the root of the volume, where file systems keep"
-                                + " folders of their own, such as lost+found, with which Kafka does not start. Use"
-                                + " \"/var/lib/kafka/data/logs\"."));
+                        "brokers.config[log.dirs]: \"/var/lib/kafka/data\" is the root of the volume."
+                                + " File systems create folders such as lost+found there, which prevent Kafka from starting."
+                                + " Use \"/var/lib/kafka/data/logs\"."));
     }
 }

@@ -24,13 +24,14 @@ class FillingDisksTest {
         assertThat(Generator.adviceForNew(SHOP))
                 .extracting(Problem::toString)
                 .containsExactly(
-                        "brokers.storage: holds 7 days of records only if all clients together write less than 17 KiB"
-                                + " per second. A broker stops when its disk is full. Use larger disks, or choose how long records stay, e.g."
-                                + " config(c -> c.logRetention(Duration.ofDays(2))). For topics of the description, use diskShare.");
+                        "brokers.storage: has room for 7 days of records if producers write less than 17 KiB per"
+                                + " second in total. For more traffic, use larger disks or a shorter retention, because a"
+                                + " broker stops when its disk is full. Set the retention with Brokers.of(…).config(c ->"
+                                + " c.logRetention(Duration.ofDays(2))), or limit a topic with diskShare(…).");
         assertThat(Generator.adviceForNew(SHOP.brokers(Brokers.of(6).storage(Storage.claim(Size.tebibytes(10))))))
                 .singleElement()
                 .asString()
-                .contains(" less than 34.7 MiB per second.");
+                .contains(" less than 34.7 MiB per second in total.");
     }
 
     /** Kafka gives a broker with small disks as many partitions as the others. */

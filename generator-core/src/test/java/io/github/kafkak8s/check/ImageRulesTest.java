@@ -37,8 +37,8 @@ class ImageRulesTest {
     void whatIsNoRegistryIsRefused(String mirror) {
         assertThat(problems(ORDERS.registryMirror(mirror)))
                 .containsExactly("registryMirror: \"" + mirror
-                        + "\" is not a registry with an optional path: no scheme, no capitals in the path, no final"
-                        + " slash. Use e.g. \"registry.example.com/mirror\".");
+                        + "\" must be a registry with an optional lower-case path, without a scheme or trailing slash."
+                        + " Use e.g. \"registry.example.com/mirror\".");
     }
 
     @ParameterizedTest
@@ -49,9 +49,9 @@ class ImageRulesTest {
 
     @ParameterizedTest
     @CsvSource({
-        "zookeeper:3.9.4, false, 'has no Kafka that runs on a JVM, with its scripts. Use another image.'",
-        "apache/kafka-native:4.3.1, false, 'has no Kafka that runs on a JVM, with its scripts. Use another image.'",
-        "apache/kafka:4.3.1, true, has Kafka where Apache's image has it. Use Image.kafka."
+        "zookeeper:3.9.4, false, 'does not contain a JVM-based Kafka with its scripts. Use another image.'",
+        "apache/kafka-native:4.3.1, false, 'does not contain a JVM-based Kafka with its scripts. Use another image.'",
+        "apache/kafka:4.3.1, true, 'has the folder layout of Apache''s image, not Confluent''s. Use Image.kafka.'"
     })
     void whatRunsNoBrokerIsNone(String reference, boolean confluent, String why) {
         Image image = confluent ? Image.confluentKafka(reference) : Image.of(reference);
@@ -65,7 +65,7 @@ class ImageRulesTest {
         assertThat(problems(ORDERS.version(KafkaVersion.V3_9_1)
                         .coordination(ZooKeeper.ensemble(3).image(Image.kafka("apache/kafka:3.9.1")))))
                 .containsExactly(
-                        "coordination.image: \"apache/kafka:3.9.1\" has Kafka and not ZooKeeper. Use another image.");
+                        "coordination.image: \"apache/kafka:3.9.1\" contains Kafka, not ZooKeeper. Use another image.");
     }
 
     @Test
@@ -74,9 +74,10 @@ class ImageRulesTest {
 
         assertThat(problems(ORDERS.metrics(metrics))).isEmpty();
         assertThat(problems(ORDERS.metrics(metrics).registryMirror("m.example.com")))
-                .containsExactly("registryMirror: makes one image, m.example.com/apache/kafka:4.4.0, of"
-                        + " docker.io/apache/kafka:4.4.0 and quay.io/apache/kafka:4.4.0. Describe one of them by a name of"
-                        + " its own in the mirror.");
+                .containsExactly(
+                        "registryMirror: maps docker.io/apache/kafka:4.4.0 and quay.io/apache/kafka:4.4.0 to the"
+                                + " same image, m.example.com/apache/kafka:4.4.0."
+                                + " Give one of these images a different name in the mirror, and use that name in the description.");
         assertThat(problems(ORDERS.metrics(Metrics.jmxSidecar(Image.of("m.example.com/apache/kafka:4.4.0")))
                         .registryMirror("m.example.com")))
                 .isEmpty();
@@ -91,10 +92,11 @@ class ImageRulesTest {
                 .metrics(Metrics.javaAgent(image));
 
         assertThat(problems(cluster))
-                .filteredOn(problem -> problem.contains("commands"))
+                .filteredOn(problem -> problem.contains("scripts"))
                 .hasSize(3)
-                .allMatch(problem -> problem.endsWith(": says where Kafka's commands are, which has no effect: this"
-                        + " container does not run Kafka. Use Image.of, without scripts."))
+                .allMatch(problem -> problem.endsWith(
+                        ": specifies the location of Kafka's scripts, but this container does not run Kafka."
+                                + " Use Image.of, without scripts(…)."))
                 .extracting(problem -> problem.substring(0, problem.indexOf(':')))
                 .containsExactly("coordination.image", "brokers.rack.kubectl", "metrics.image");
     }
@@ -114,8 +116,9 @@ class ImageRulesTest {
     void anImageOfAnotherGenerationIsRefused(String image) {
         assertThat(problems(ORDERS.version(KafkaVersion.V4_3_1)
                         .brokers(Brokers.of(3).image(image(image)))))
-                .containsExactly("brokers.image: \"" + image + "\" has another Kafka than the version, 4.3.1,"
-                        + " whose files it does not understand. Change image or version.");
+                .containsExactly("brokers.image: \"" + image
+                        + "\" contains a different Kafka version than the description's 4.3.1, and cannot read the"
+                        + " generated configuration files. Change the image or the version.");
     }
 
     @ParameterizedTest
@@ -140,7 +143,8 @@ class ImageRulesTest {
     void imagesWithOtherFoldersAreRefused() {
         assertThat(problems(ORDERS.brokers(Brokers.of(3).image(Image.kafka("bitnamilegacy/kafka:4.3.1")))))
                 .singleElement(as(InstanceOfAssertFactories.STRING))
-                .contains("has Kafka in other folders than Apache's image. Use Image.confluentKafka");
+                .contains("keeps Kafka in different folders than Apache's image."
+                        + " For Confluent's image, use Image.confluentKafka");
     }
 
     private static Image image(String reference) {

@@ -82,14 +82,15 @@ class JvmRulesTest {
                 "-XX:MaxRAMPercentage=60 | sets the heap. Use heap or heapPercent.",
                 "-XX:+UseZGC | chooses a garbage collector. Use garbageCollector.",
                 "-Dx=y | is a system property. Use systemProperty.",
-                "-Dlog4j2.configurationFile=/x | belongs to the generator, which writes the logging configuration. Use"
-                        + " logLevel, logger and logFormat.",
-                "-XX:-ExitOnOutOfMemoryError | is about the end of a JVM without memory, and every JVM exits then. Remove"
-                        + " it.",
-                "-javaagent:/a.jar=apiKey=x | looks like a secret, and everybody who lists processes sees the options of a"
-                        + " JVM. Use a file of a Secret, or envFromSecret.",
-                "-cp | replaces or ends what the image's scripts start. Remove it.",
-                "--class-path=/x | replaces or ends what the image's scripts start. Remove it."
+                "-Dlog4j2.configurationFile=/x | is set by the generator, which writes the logging"
+                        + " configuration. Use logLevel, logger and logFormat.",
+                "-XX:-ExitOnOutOfMemoryError | controls what happens when a JVM runs out of memory, but"
+                        + " every JVM is already set to exit. Remove this option.",
+                "-javaagent:/a.jar=apiKey=x | looks like a secret, and would end up in Git."
+                        + " Store it in a Kubernetes Secret, and use envFromSecret or mount the Secret as a file."
+                        + " JVM options are also visible in the process list.",
+                "-cp | would replace or stop the program that the image's scripts start. Remove it.",
+                "--class-path=/x | would replace or stop the program that the image's scripts start. Remove it."
             })
     void whatHasAPlaceOfItsOwnIsRefused(String option, String message) {
         assertThat(problems(b -> b.jvmOption(option))).containsExactly("brokers.jvmOption[" + option + "]: " + message);
@@ -102,28 +103,32 @@ class JvmRulesTest {
     void whatTheShellWouldReadIsRefused(String option) {
         assertThat(problems(b -> b.jvmOption(option)))
                 .containsExactly("brokers.jvmOption[" + option.replace("\n", "\\u000a")
-                        + "]: is not an option that the shell passes on: \"-\", then letters, digits and . _ , : ; / ="
-                        + " + @ % * - in one word. Use e.g. \"-XX:MaxDirectMemorySize=512m\".");
+                        + "]: would not pass through the shell unchanged."
+                        + " An option is one word that starts with \"-\" and contains only letters, digits and ."
+                        + " _ , : ; / = + @ % * -. Use e.g. \"-XX:MaxDirectMemorySize=512m\".");
     }
 
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
             value = {
-                "a b | c | is not a valid key: letters, digits, \".\", \"-\" and \"_\" only.",
-                "log4j2.configurationFile | /x | belongs to the generator, which writes the logging configuration. Use"
-                        + " logLevel, logger and logFormat.",
-                "com.sun.management.jmxremote.port | 1 | opens JMX, which metrics does within the pod. Use metrics.",
-                "javax.net.ssl.trustStorePassword | x | looks like a secret, and everybody who lists processes sees the options"
-                        + " of a JVM. Use a file of a Secret, or envFromSecret.",
-                "api.key | x | looks like a secret, and everybody who lists processes sees the options of a JVM. Use a"
-                        + " file of a Secret, or envFromSecret.",
-                "x | a b | \"a b\" has characters that the shell reads. Use letters, digits and . _ , : ; / = + @ % -"
-                        + " without white space.",
-                "x | $HOME | \"$HOME\" has characters that the shell reads. Use letters, digits and . _ , : ; / = + @ % -"
-                        + " without white space.",
-                "x | * | \"*\" has characters that the shell reads. Use letters, digits and . _ , : ; / = + @ % - without"
-                        + " white space."
+                "a b | c | is not a valid key. Use only letters, digits, \".\", \"-\" and \"_\".",
+                "log4j2.configurationFile | /x | is set by the generator, which writes the logging"
+                        + " configuration. Use logLevel, logger and logFormat.",
+                "com.sun.management.jmxremote.port | 1 | opens JMX."
+                        + " Use metrics(…) instead, which opens JMX only inside the pod.",
+                "javax.net.ssl.trustStorePassword | x | looks like a secret, and would end up in Git."
+                        + " Store it in a Kubernetes Secret, and use envFromSecret or mount the Secret as a file."
+                        + " JVM options are also visible in the process list.",
+                "api.key | x | looks like a secret, and would end up in Git."
+                        + " Store it in a Kubernetes Secret, and use envFromSecret or mount the Secret as a file."
+                        + " JVM options are also visible in the process list.",
+                "x | a b | \"a b\" contains characters that the shell would interpret."
+                        + " Use letters, digits and . _ , : ; / = + @ % - without white space.",
+                "x | $HOME | \"$HOME\" contains characters that the shell would interpret."
+                        + " Use letters, digits and . _ , : ; / = + @ % - without white space.",
+                "x | * | \"*\" contains characters that the shell would interpret. Use letters, digits and ."
+                        + " _ , : ; / = + @ % - without white space."
             })
     void aPropertyThatCannotBeIsRefused(String key, String value, String message) {
         assertThat(problems(b -> b.systemProperty(key, value)))
@@ -134,7 +139,7 @@ class JvmRulesTest {
 
     @Test
     void aVariableThatTheScriptSetsIsNotTheUsers() {
-        String owned = "belongs to the generator, which sets it in the container or in start.sh. Remove it.";
+        String owned = "is set by the generator, in the container or in start.sh. Remove it.";
 
         assertThat(problems(b -> b.env("KAFKA_OPTS", "-Dx=y").env("KAFKA_JVM_PERFORMANCE_OPTS", "-server")))
                 .isEmpty();
@@ -160,9 +165,8 @@ class JvmRulesTest {
         assertThat(Check.problems(KafkaCluster.named("a").logger(name, LogLevel.INFO)))
                 .map(Problem::toString)
                 .containsExactly("logger[" + name.replace("\n", "\\u000a")
-                        + "]: is not a valid name of a logger: letters, digits, \"_\", \"$\" and"
-                        + " \"-\", with single dots between them, starting with a letter. Use e.g."
-                        + " \"kafka.request.logger\".");
+                        + "]: is not a valid logger name. Start with a letter, and use letters, digits, \"_\", \"$\","
+                        + " \"-\" and single dots, e.g. \"kafka.request.logger\".");
     }
 
     @ParameterizedTest
@@ -181,8 +185,8 @@ class JvmRulesTest {
         assertThat(Check.problems(cluster.version(KafkaVersion.V3_9_1)))
                 .map(Problem::toString)
                 .containsExactly(
-                        "logFormat: JSON needs Kafka 4.0 or newer: the logging library of Kafka 3.9, reload4j, writes no"
-                                + " JSON. Use a newer Kafka, or TEXT.");
+                        "logFormat: JSON requires Kafka 4.0 or newer. Kafka 3.9 logs with reload4j, which cannot"
+                                + " write JSON. Upgrade Kafka, or use TEXT.");
     }
 
     private static Size heap(UnaryOperator<Brokers> change) {

@@ -19,10 +19,10 @@ class MetadataRulesTest {
     private static final KafkaCluster ORDERS = KafkaCluster.named("orders");
 
     static List<Arguments> problems() {
-        String twice = "is on all objects already. Say it in one of the two places.";
-        String hook =
-                "makes a hook of the object, which Helm or Argo CD deletes and makes again with each update. Remove it.";
-        String owned = "is written by the generator, or has a meaning for single objects only. Use another key.";
+        String twice = "is already set for all objects. Remove it from one of the two places.";
+        String hook = "turns the object into a hook, which Helm or Argo CD deletes and recreates on each update."
+                + " Remove the annotation.";
+        String owned = "is set by the generator, or is meant only for individual objects. Use a different key.";
         return List.of(
                 arguments(ORDERS.label("app.kubernetes.io/version", "x"), "label[app.kubernetes.io/version]: " + owned),
                 arguments(
@@ -46,15 +46,16 @@ class MetadataRulesTest {
                         "brokers.annotation[container.apparmor.security.beta.kubernetes.io/kafka]: " + owned),
                 arguments(
                         ORDERS.brokers(Brokers.of(3).annotation("a/instances", "[{\"password\":\"hunter2\"}]")),
-                        "brokers.annotation[a/instances]: looks like a secret, and everybody who may see the object reads it."
-                                + " Leave it out, or name a Secret, if its reader can use one."),
+                        "brokers.annotation[a/instances]: looks like a secret, and would end up in Git."
+                                + " Store it in a Kubernetes Secret, and refer to that Secret if your tool supports it."
+                                + " Anyone who can view an object can read its annotations."),
                 arguments(
                         ORDERS.networking(n -> n.bootstrapServiceAnnotation("argocd.argoproj.io/hook", "Sync")),
                         "networking.bootstrapServiceAnnotation[argocd.argoproj.io/hook]: " + hook),
                 arguments(
                         ORDERS.annotation("a", "x".repeat(131_071)).annotation("b", "x".repeat(131_072)),
-                        "annotation: the annotations have 262145 bytes, and Kubernetes takes at most 262144 of an object. Use a"
-                                + " file of a ConfigMap."),
+                        "annotation: the annotations total 262145 bytes, but Kubernetes allows at most 262144 per"
+                                + " object. Move large values into a ConfigMap."),
                 arguments(
                         ORDERS.label("team", "a").brokers(Brokers.of(3).label("team", "b")),
                         "brokers.label[team]: " + twice),
@@ -69,7 +70,7 @@ class MetadataRulesTest {
                                 .placement(Placement.anywhere()
                                         .tolerate(new Toleration(
                                                 "", Optional.of("x"), Optional.empty(), Optional.empty())))),
-                        "brokers.placement.tolerate[]: a value belongs to a key. Name the key of the taint."));
+                        "brokers.placement.tolerate[]: has a value but no key. Add the taint's key."));
     }
 
     @ParameterizedTest

@@ -26,26 +26,24 @@ class MigrationRulesTest {
     void aMigrationNeedsTheRightKafkaAndTheIdOfTheCluster() {
         assertThat(problems(MIGRATING)).isEmpty();
         assertThat(problems(MIGRATING.version(KafkaVersion.V4_3_1)))
-                .contains(
-                        "coordination: a migration needs Kafka 3.9.1, and the version is 4.3.1. Use version 3.9.1 until the"
-                                + " migration is complete.");
+                .contains("coordination: a migration requires Kafka 3.9.1, but the cluster uses Kafka 4.3.1."
+                        + " Use version 3.9.1 until the migration is complete.");
         KafkaCluster unknown = KafkaCluster.named("shop")
                 .namespace("kafka")
                 .version(KafkaVersion.V3_9_1)
                 .coordination(MIGRATING.coordination());
         assertThat(problems(unknown))
-                .containsExactly(
-                        "clusterId: is missing, and new controllers must have that of the cluster. Add clusterId(…) with"
-                                + " what this prints: kubectl exec -n kafka shop-broker-0 -c kafka -- /opt/kafka/bin/kafka-cluster.sh"
-                                + " cluster-id --bootstrap-server localhost:9091");
+                .containsExactly("clusterId: is missing. The new controllers need the ID of the running cluster."
+                        + " Add clusterId(…) with the ID that this command prints: kubectl exec -n kafka shop-broker-0"
+                        + " -c kafka -- /opt/kafka/bin/kafka-cluster.sh cluster-id --bootstrap-server localhost:9091");
     }
 
     @Test
     void anOldProtocolWouldStopIt() {
         assertThat(problems(
                         MIGRATING.brokers(Brokers.of(3).config(c -> c.set("inter.broker.protocol.version", "3.5")))))
-                .contains(
-                        "brokers.config[inter.broker.protocol.version]: 3.5 is not that of Kafka 3.9.1, and a migration would"
-                                + " wait for ever. Remove it and apply, before you start.");
+                .contains("brokers.config[inter.broker.protocol.version]: 3.5 is not the protocol version of Kafka"
+                        + " 3.9.1, so the migration would wait forever. Remove this setting, and apply that change"
+                        + " before you start the migration.");
     }
 }

@@ -36,23 +36,23 @@ class NameRulesTest {
                 arguments(KafkaCluster.named("1st"), "name: \"1st\" " + label),
                 arguments(
                         kraft().namespace("kafka-"),
-                        "namespace: \"kafka-\" is not a valid namespace: at most 63 lower-case letters, digits and \"-\", first and"
-                                + " last no \"-\". Use e.g. \"kafka\"."),
+                        "namespace: \"kafka-\" is not a valid namespace name."
+                                + " Use at most 63 lower-case letters, digits and \"-\", with no \"-\" at either end, e.g. \"kafka\"."),
                 arguments(kraft().namespace("3scale"), ""),
                 arguments(
                         kraft().namespace("a".repeat(64)),
                         "namespace: \"" + "a".repeat(64)
-                                + "\" is not a valid namespace: at most 63 lower-case letters, digits and \"-\", first and last"
-                                + " no \"-\". Use e.g. \"kafka\"."),
+                                + "\" is not a valid namespace name. Use at most 63 lower-case letters, digits and \"-\", with"
+                                + " no \"-\" at either end, e.g. \"kafka\"."),
                 arguments(
                         kraft().networking(n -> n.clusterDomain("Cluster.local")),
                         "networking.clusterDomain: \"Cluster.local\" is not a valid DNS name. Use e.g."
                                 + " \"cluster.local\"."),
                 arguments(
                         KafkaCluster.named(longName),
-                        "name: makes the StatefulSet name \"" + longName
-                                + "-broker\", 53 characters; with more than 52 no pod can start (label"
-                                + " controller-revision-hash). Shorten it by 1."),
+                        "name: results in the StatefulSet name \"" + longName
+                                + "-broker\", which has 53 characters. With more than 52, the label controller-revision-hash"
+                                + " is too long and pods cannot start. Shorten the name by 1."),
                 arguments(
                         KafkaCluster.named("a".repeat(64))
                                 .brokers(Brokers.of(3).name("a"))
@@ -62,9 +62,9 @@ class NameRulesTest {
                 arguments(brokers(b -> b.name("Kafka")), "brokers.name: \"Kafka\" " + label),
                 arguments(
                         brokers(b -> b.name("b".repeat(60))),
-                        "brokers.name: makes the StatefulSet name \"" + "b".repeat(60)
-                                + "\", 60 characters; with more than 52 no pod can start (label"
-                                + " controller-revision-hash). Shorten it by 8."),
+                        "brokers.name: results in the StatefulSet name \"" + "b".repeat(60)
+                                + "\", which has 60 characters. With more than 52, the label controller-revision-hash is too"
+                                + " long and pods cannot start. Shorten the name by 8."),
                 arguments(brokers(b -> b.serviceName("a_b")), "brokers.serviceName: \"a_b\" " + label),
                 arguments(
                         brokers(b -> b.serviceName("s".repeat(64))),
@@ -72,36 +72,37 @@ class NameRulesTest {
                                 + "\" has 64 characters; a DNS label has at most 63. Shorten it by 1."),
                 arguments(
                         kraft().namespace(Namespace.created("kube-system")),
-                        "namespace: \"kube-system\" belongs to Kubernetes and must not be generated. Use"
-                                + " Namespace.existing, or a namespace of your own."),
+                        "namespace: \"kube-system\" is reserved by Kubernetes and must not be generated."
+                                + " Use Namespace.existing, or choose a different name."),
                 arguments(
                         kraft().networking(n -> n.clusterDomain(("d".repeat(60) + ".").repeat(4) + "local")),
-                        "brokers.serviceName: makes DNS names of up to 298 characters; at most 253 resolve. Use shorter"
-                                + " names, or a shorter networking.clusterDomain."),
+                        "brokers.serviceName: results in DNS names of up to 298 characters, but DNS allows at most"
+                                + " 253. Use shorter names, or a shorter networking.clusterDomain."),
                 arguments(
                         brokers(b -> b.serviceName("orders-bootstrap")),
-                        "networking.bootstrapService: \"orders-bootstrap\" is also brokers.serviceName. Give each a"
-                                + " name of its own."),
+                        "networking.bootstrapService: \"orders-bootstrap\" is already used by brokers.serviceName."
+                                + " Use a different name."),
                 arguments(
                         brokers(b -> b.name("orders-controller")).coordination(KRaft.dedicated(3)),
-                        "brokers.name: \"orders-controller\" is also coordination.name. Give each a name of its own.\n"
-                                + "brokers.serviceName: \"orders-controller-headless\" is also coordination.serviceName."
-                                + " Give each a name of its own."),
+                        "brokers.name: \"orders-controller\" is already used by coordination.name."
+                                + " Use a different name.\nbrokers.serviceName: \"orders-controller-headless\" is already used"
+                                + " by coordination.serviceName. Use a different name."),
                 arguments(
                         kraft().networking(n -> n.clusterDomain("svc.cluster.local")),
-                        "networking.clusterDomain: begins with \"svc\", which the names of services have already: no pod would find"
-                                + " another. Leave that out."),
+                        "networking.clusterDomain: begins with \"svc.\", which is already part of each Service's DNS"
+                                + " name. Pods would not find each other. Remove \"svc.\"."),
                 arguments(
                         brokers(b -> b.name("orders-kafbat-ui")).companions(KafbatUi.login("people")),
-                        "companions[kafbat-ui]: \"orders-kafbat-ui\" is also brokers.name. Give each a name of its own."),
+                        "companions[kafbat-ui]: \"orders-kafbat-ui\" is already used by brokers.name. Use a different name."),
                 arguments(
                         brokers(b -> b.name("orders-topics")).topics(Topic.named("bills")),
-                        "the Job for topics: \"orders-topics\" is also brokers.name. Give each a name of its own."),
+                        "the Job for topics: \"orders-topics\" is already used by brokers.name. Use a different name."),
                 arguments(
                         brokers(b -> b.name("orders-test-clients"))
                                 .topics(Topic.named("bills"))
                                 .provisioning(p -> p.testClients("bills")),
-                        "provisioning.testClients: \"orders-test-clients\" is also brokers.name. Give each a name of its own."),
+                        "provisioning.testClients: \"orders-test-clients\" is already used by brokers.name."
+                                + " Use a different name."),
                 arguments(
                         kraft().version(KafkaVersion.V3_9_1)
                                 .clusterId("a")
@@ -109,22 +110,22 @@ class NameRulesTest {
                                         ZooKeeper.ensemble(3).name("quorum").serviceName("a"),
                                         KRaft.dedicated(3).name("quorum"),
                                         KRaft.Phase.CONTROLLERS)),
-                        "coordination.name: \"quorum\" is also ZooKeeper.name. Give each a name of its own."),
+                        "coordination.name: \"quorum\" is already used by ZooKeeper.name. Use a different name."),
                 arguments(kraft().name("a_b"), "name: \"a_b\" " + label),
                 arguments(kraft().imagePullSecrets("registry.example.com", "registry-2"), ""),
                 arguments(
                         kraft().imagePullSecrets("registry", "Registry"),
-                        "imagePullSecrets: \"Registry\" is not a valid name of a Secret: lower-case letters, digits,"
-                                + " \"-\" and \".\"."),
+                        "imagePullSecrets: \"Registry\" is not a valid Secret name."
+                                + " Use lower-case letters, digits, \"-\" and \".\"."),
                 arguments(
                         kraft().imagePullSecrets("registry", "other", "registry"),
                         "imagePullSecrets: \"registry\" is listed twice. Remove one."));
     }
 
     static Stream<Arguments> labels() {
-        String key = "the key is not a valid label key: a name of at most 63 letters, digits, \"-\", \"_\" and \".\","
-                + " with an optional DNS prefix and \"/\". Use e.g. \"example.com/tier\".";
-        String owned = "is written by the generator, or has a meaning for single objects only. Use another key.";
+        String key = "the key is not a valid label key. Use at most 63 letters, digits, \"-\", \"_\" and \".\","
+                + " optionally after a DNS prefix and \"/\", e.g. \"example.com/tier\".";
+        String owned = "is set by the generator, or is meant only for individual objects. Use a different key.";
         return Stream.of(
                 arguments(brokers(b -> b.label("my tier", "data")), "brokers.label[my tier]: " + key),
                 arguments(
@@ -138,8 +139,8 @@ class NameRulesTest {
                         "label[batch.kubernetes.io/job-name]: " + owned),
                 arguments(
                         brokers(b -> b.annotation("a", "\ud800")),
-                        "brokers.annotation[a]: the value holds half of a surrogate pair, which is not a character."
-                                + " Remove it."),
+                        "brokers.annotation[a]: the value contains half of a Unicode surrogate pair, which is not a"
+                                + " valid character. Remove it."),
                 arguments(
                         brokers(b -> b.annotation("checksum/start.sh", "x")),
                         "brokers.annotation[checksum/start.sh]: " + owned));

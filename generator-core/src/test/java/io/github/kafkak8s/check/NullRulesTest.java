@@ -27,7 +27,8 @@ import org.junit.jupiter.api.Test;
 
 /** Factory methods and constructors accept null, and no other rule expects it. */
 class NullRulesTest {
-    private static final String NULL = ": is null. Give it a value. Where an Optional has none, use Optional.empty().";
+    private static final String NULL =
+            ": is null. Set a value, or use Optional.empty() for an Optional without a value.";
 
     @Test
     @SuppressWarnings("NullOptional") // As a program of a user may do.

@@ -41,15 +41,17 @@ class OlderSettingsTest {
                 arguments(ZOOKEEPER.coordination(ZooKeeper.ensemble(3).storage(Storage.claim(Size.mebibytes(50)))), ""),
                 arguments(
                         KRAFT.brokers(Brokers.of(3).rack(Rack.of("a"))),
-                        "brokers.rack: \"a\" is one rack for brokers that are spread over zones"),
+                        "brokers.rack: \"a\" is a single rack, but the brokers are spread over zones"),
                 arguments(
                         KRAFT.brokers(Brokers.of(3).image(Image.kafka("apache/kafka:4.2.0"))),
-                        "brokers.image: \"apache/kafka:4.2.0\" has another Kafka than the version, 4.4.0: it ignores settings"),
+                        "brokers.image: \"apache/kafka:4.2.0\" contains a different Kafka version than the"
+                                + " description's 4.4.0. Kafka ignores settings"),
                 arguments(
                         KRAFT.brokers(Brokers.of(3)
                                 .storage(Storage.claim(Size.gibibytes(1)))
                                 .config(c -> c.logRetention(Size.mebibytes(500)))),
-                        "brokers.storage: 1Gi is less than one partition may take, log.retention.bytes=524288000 and a segment"));
+                        "brokers.storage: 1Gi is less than a single partition may use (log.retention.bytes=524288000"
+                                + " plus one segment"));
     }
 
     @ParameterizedTest
@@ -75,10 +77,11 @@ class OlderSettingsTest {
                                 + " or set group.share.min.heartbeat.interval.ms=2500."),
                 arguments(
                         set(KRAFT, "process.roles", "controller"),
-                        "belongs to the generator: it follows from the description, or differs between the pods. Remove it."),
+                        "is set by the generator, which derives it from the description or sets it for each pod. Remove it."),
                 arguments(
                         set(KRAFT, "remote.log.storage.system.enable", "true"),
-                        "does not work without remote.log.storage.manager.class.name, the class that stores segments. Set it, too."));
+                        "requires remote.log.storage.manager.class.name, the class that stores remote segments."
+                                + " Add that setting."));
     }
 
     @ParameterizedTest

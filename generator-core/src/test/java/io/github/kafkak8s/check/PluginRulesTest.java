@@ -16,8 +16,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Classes from a volume of the brokers, which other pods load without having it. */
 class PluginRulesTest {
-    private static final String FIX = " Only brokers have its jar, so the others do not start. Add the same to %s:"
-            + " .volume(…).mount(\"plugins\", \"/opt/plugins\").env(\"CLASSPATH\", \"/opt/plugins/*\").";
+    private static final String FIX = " They do not have its jar, so they would not start."
+            + " Add this to %s: .volume(…).mount(\"plugins\", \"/opt/plugins\").env(\"CLASSPATH\","
+            + " \"/opt/plugins/*\").";
 
     @ParameterizedTest
     @ValueSource(
@@ -34,7 +35,7 @@ class PluginRulesTest {
         KafkaCluster cluster = cluster(KRaft.dedicated(3), brokers);
 
         assertThat(problems(cluster))
-                .isEqualTo("brokers.config[" + key + "]: \"com.example.Plugin\" is a plugin that controllers load, too."
+                .isEqualTo("brokers.config[" + key + "]: \"com.example.Plugin\" is a plugin that controllers also load."
                         + FIX.formatted("KRaft.dedicated(…)"));
         assertThat(problems(cluster.coordination(withPlugins(KRaft.dedicated(3)))))
                 .isEmpty();
@@ -58,9 +59,8 @@ class PluginRulesTest {
         KafkaCluster cluster = cluster(KRaft.combined(), brokers);
 
         assertThat(problems(cluster.brokerPool("bulk", pool)))
-                .isEqualTo(
-                        "brokers.config[metric.reporters]: \"com.example.Reporter\" is a plugin that the brokers of the"
-                                + " pool bulk load, too." + FIX.formatted("brokerPools[bulk]"));
+                .isEqualTo("brokers.config[metric.reporters]: \"com.example.Reporter\" is a plugin that the brokers of"
+                        + " the pool bulk also load." + FIX.formatted("brokerPools[bulk]"));
         assertThat(problems(cluster.brokerPool("bulk", withPlugins(pool)))).isEmpty();
     }
 
@@ -74,7 +74,7 @@ class PluginRulesTest {
 
         assertThat(problems(cluster)).isEmpty();
         assertThat(Generator.advice(cluster).toString())
-                .contains("com.example.Quotas", "Ignore this if the image has the class.");
+                .contains("com.example.Quotas", "If the image contains the class, ignore this warning.");
     }
 
     private static KafkaCluster cluster(KRaft coordination, Brokers brokers) {

@@ -47,8 +47,8 @@ class ResourceRulesTest {
                                 + " (log.cleaner.dedupe.buffer.size). Use at least 192Mi."),
                 arguments(
                         brokers(b -> b.startupTimeout(Duration.ofDays(365_000))),
-                        "brokers.startupTimeout: PT8760000H is not a number of whole seconds from 1 to a week. Use e.g."
-                                + " Duration.ofMinutes(2)."),
+                        "brokers.startupTimeout: PT8760000H must be a whole number of seconds, from 1 second to 1"
+                                + " week. Use e.g. Duration.ofMinutes(2)."),
                 arguments(
                         brokers(b -> b.resources(Resources.of(Cpu.cores(1), Size.mebibytes(200)))),
                         "brokers.resources.memory: 200Mi is too little for a broker to start: its log cleaner alone takes 128Mi"
@@ -60,41 +60,42 @@ class ResourceRulesTest {
                                 + " 384Mi."),
                 arguments(
                         brokers(b -> b.resources(Resources.of(Cpu.cores(1), Size.mebibytes(440)))),
-                        "brokers.resources.memory: 440Mi leaves 220Mi beside the heap of 220Mi, too little for the JVM and"
-                                + " for the tools that probes run. Use at least 448Mi."),
+                        "brokers.resources.memory: 440Mi leaves 220Mi outside the heap of 220Mi, which is too little"
+                                + " for the JVM and the tools that probes run. Use at least 448Mi."),
                 arguments(
                         brokers(b -> b.resources(Resources.of(Cpu.cores(2), GI).cpuLimit(Cpu.cores(1)))),
                         "brokers.resources.cpuLimit: 1 is less than the request of 2. Use at least 2."),
                 arguments(
                         brokers(b -> b.shutdownGrace(Duration.ofSeconds(1))),
-                        "brokers.shutdownGrace: PT1S is too short for a broker to hand over its partitions; it would recover its"
-                                + " logs at each start. Use at least Duration.ofSeconds(5)."),
+                        "brokers.shutdownGrace: PT1S is too short for a broker to hand over its partitions."
+                                + " The broker would have to recover its logs at each start. Use at least Duration.ofSeconds(5)."),
                 arguments(
                         brokers(b -> b.shutdownGrace(Duration.ZERO)),
-                        "brokers.shutdownGrace: PT0S is not a number of whole seconds from 1 to a week. Use e.g."
-                                + " Duration.ofMinutes(2)."),
+                        "brokers.shutdownGrace: PT0S must be a whole number of seconds, from 1 second to 1 week."
+                                + " Use e.g. Duration.ofMinutes(2)."),
                 arguments(
                         kraft().coordination(KRaft.dedicated(3).shutdownGrace(Duration.ofSeconds(19))),
-                        "coordination.shutdownGrace: PT19S is too short: for 15 seconds of it the pod stays for brokers that"
-                                + " stop at the same time. Use at least Duration.ofSeconds(20)."),
+                        "coordination.shutdownGrace: PT19S is too short."
+                                + " The pod spends the first 15 seconds waiting for brokers that stop at the same time."
+                                + " Use at least Duration.ofSeconds(20)."),
                 arguments(
                         brokers(b -> b.startupTimeout(Duration.ofSeconds(1))),
-                        "brokers.startupTimeout: PT1S is too short for a server to start: Kubernetes would kill it again and"
-                                + " again. Use at least Duration.ofSeconds(30)."),
+                        "brokers.startupTimeout: PT1S is too short for a server to start, so Kubernetes would keep"
+                                + " restarting it. Use at least Duration.ofSeconds(30)."),
                 arguments(
                         brokers(b -> b.startupTimeout(Duration.ofMillis(1500))),
-                        "brokers.startupTimeout: PT1.5S is not a number of whole seconds from 1 to a week. Use e.g."
-                                + " Duration.ofMinutes(2)."),
+                        "brokers.startupTimeout: PT1.5S must be a whole number of seconds, from 1 second to 1 week."
+                                + " Use e.g. Duration.ofMinutes(2)."),
                 arguments(
                         brokers(b -> b.storage(Storage.emptyDir().medium(EmptyDir.Medium.MEMORY))),
-                        "brokers.storage.sizeLimit: is missing: medium MEMORY counts towards the memory limit of 2Gi. Use"
-                                + " less than 1024Mi."),
+                        "brokers.storage.sizeLimit: is missing. A volume with medium MEMORY counts towards the"
+                                + " memory limit of 2Gi. Use less than 1024Mi."),
                 arguments(
                         brokers(b -> b.storage(Storage.emptyDir()
                                 .medium(EmptyDir.Medium.MEMORY)
                                 .sizeLimit(GI))),
-                        "brokers.storage.sizeLimit: 1Gi of medium MEMORY and a heap of 1Gi do not fit into the memory of"
-                                + " 2Gi. Use less than 1024Mi."));
+                        "brokers.storage.sizeLimit: 1Gi for a volume with medium MEMORY and a heap of 1Gi do not fit"
+                                + " into the memory of 2Gi. Use less than 1024Mi."));
     }
 
     static Stream<Arguments> metrics() {
@@ -102,29 +103,28 @@ class ResourceRulesTest {
         return Stream.of(
                 arguments(
                         kraft().metrics(sidecar.port(80)),
-                        "metrics.port: 80 is not from 1024 to 65535, as a port of an unprivileged container is. Use e.g."
-                                + " 9404."),
+                        "metrics.port: 80 is outside the range for unprivileged containers, 1024 to 65535. Use e.g. 9404."),
                 arguments(
                         kraft().metrics(Metrics.javaAgent(Image.of("jmx:1")).port(9092)),
-                        "metrics.port: 9092 is a port of Kafka in the same pod. Use another number."),
+                        "metrics.port: 9092 is already used by Kafka in the same pod. Use a different port."),
                 arguments(
                         kraft().metrics(sidecar.resources(Resources.of(Cpu.cores(1), Size.mebibytes(8)))),
                         "metrics.resources.memory: 8Mi is too little for the exporter. Use at least 128Mi."),
                 arguments(
                         kraft().metrics(sidecar.jar("jmx.jar")),
-                        "metrics.jar: \"jmx.jar\" is not an absolute path of a jar in the image. Use e.g."
+                        "metrics.jar: \"jmx.jar\" is not an absolute path to a jar in the image. Use e.g."
                                 + " \"/opt/jmx_exporter/jmx_prometheus_standalone.jar\"."),
                 arguments(kraft().metrics(sidecar.jar("/opt/jmx_prometheus_javaagent-1.6.0.jar")), ""),
                 arguments(
                         kraft().metrics(sidecar.jar("/opt/$(reboot)/javaagent.jar")),
-                        "metrics.jar: \"/opt/$(reboot)/javaagent.jar\" is not an absolute path of a jar, with * and ? as the"
-                                + " only wildcards. Use e.g. \"/opt/*/jmx_prometheus_javaagent*.jar\"."),
+                        "metrics.jar: \"/opt/$(reboot)/javaagent.jar\" is not an absolute path to a jar."
+                                + " Only * and ? are allowed as wildcards. Use e.g. \"/opt/*/jmx_prometheus_javaagent*.jar\"."),
                 arguments(kraft().metrics(Metrics.jmxSidecar()), ""),
                 arguments(kraft().metrics(Metrics.javaAgent()), ""),
                 arguments(
                         kraft().metrics(Metrics.javaAgent().jar("/opt/$(reboot)/agent.jar")),
-                        "metrics.jar: \"/opt/$(reboot)/agent.jar\" is not an absolute path of a jar, with * and ? as the only"
-                                + " wildcards. Use e.g. \"/opt/*/jmx_prometheus_javaagent*.jar\"."),
+                        "metrics.jar: \"/opt/$(reboot)/agent.jar\" is not an absolute path to a jar."
+                                + " Only * and ? are allowed as wildcards. Use e.g. \"/opt/*/jmx_prometheus_javaagent*.jar\"."),
                 arguments(
                         kraft().metrics(sidecar.resources(
                                 Resources.of(Cpu.cores(1), GI).cpuLimit(Cpu.millis(1)))),

@@ -37,18 +37,18 @@ class SchedulingRulesTest {
         return Stream.of(
                 arguments(
                         placed(ANYWHERE.preferCoordinationNodes()),
-                        "brokers.placement.preferCoordinationNodes: has no effect: this cluster generates no coordination"
-                                + " pods. Remove it."),
+                        "brokers.placement.preferCoordinationNodes: has no effect, because this cluster has no"
+                                + " dedicated controllers or ZooKeeper pods. Remove it."),
                 arguments(
                         named(Brokers.of(3))
                                 .coordination(KRaft.dedicated(3).placement(ANYWHERE.preferCoordinationNodes())),
-                        "coordination.placement.preferCoordinationNodes: is for brokers: these are the coordination's own"
-                                + " pods. Remove it."),
+                        "coordination.placement.preferCoordinationNodes: applies only to brokers, not to controllers"
+                                + " or ZooKeeper. Remove it."),
                 arguments(
                         placed(ANYWHERE.onNodes("disk", "very fast")),
-                        "brokers.placement.onNodes[disk]: \"very fast\" is not a valid label value: at most 63"
-                                + " letters, digits, \"-\", \"_\" and \".\", starting and ending with a letter or"
-                                + " digit. Use an annotation for other text."),
+                        "brokers.placement.onNodes[disk]: \"very fast\" is not a valid label value."
+                                + " Use at most 63 letters, digits, \"-\", \"_\" and \".\", starting and ending with a letter"
+                                + " or digit. Use an annotation for other text."),
                 arguments(
                         placed(ANYWHERE.tolerate(Toleration.exists("a").evictAfter(Duration.ofMillis(1)))),
                         "brokers.placement.tolerate[a]: PT0.001S is not a whole number of seconds. Use e.g."
@@ -56,8 +56,8 @@ class SchedulingRulesTest {
                 arguments(
                         placed(ANYWHERE.tolerate(new Toleration(
                                 "a", Optional.empty(), Optional.empty(), Optional.of(Duration.ofMinutes(1))))),
-                        "brokers.placement.tolerate[a]: a time limit has a meaning for the effect NoExecute only. Use"
-                                + " evictAfter alone."));
+                        "brokers.placement.tolerate[a]: a time limit applies only to the effect NoExecute."
+                                + " Use evictAfter without effect(…)."));
     }
 
     static Stream<Arguments> nodes() {
@@ -65,28 +65,28 @@ class SchedulingRulesTest {
         return Stream.of(
                 arguments(
                         placed(ANYWHERE.onNodes(NodeLabels.in("disk"))),
-                        "brokers.placement.onNodes[disk]: In has no value to compare with. Add one, or use"
-                                + " NodeLabels.exists."),
+                        "brokers.placement.onNodes[disk]: In requires at least one value."
+                                + " Add a value, or use NodeLabels.exists."),
                 arguments(
                         placed(ANYWHERE.preferNodes(
                                 new NodeLabels("disk", NodeLabels.Operator.EXISTS, List.of("a", "b")))),
-                        "brokers.placement.preferNodes[disk]: Exists compares with no value. Remove a, b."),
+                        "brokers.placement.preferNodes[disk]: Exists does not take values. Remove a, b."),
                 arguments(
                         placed(ANYWHERE.preferNodes(NodeLabels.exists("-x"))),
-                        "brokers.placement.preferNodes[-x]: the key is not a valid label key: a name of at most 63"
-                                + " letters, digits, \"-\", \"_\" and \".\", with an optional DNS prefix and \"/\"."
-                                + " Use e.g. \"example.com/tier\"."),
+                        "brokers.placement.preferNodes[-x]: the key is not a valid label key."
+                                + " Use at most 63 letters, digits, \"-\", \"_\" and \".\", optionally after a DNS prefix and"
+                                + " \"/\", e.g. \"example.com/tier\"."),
                 arguments(
                         placed(ANYWHERE.onNodes(ssd).onNodes(ssd)),
                         "brokers.placement.onNodes[disk]: the same entry is listed twice. Remove one."),
                 arguments(
                         placed(ANYWHERE.onNodes(ssd).onNodes(NodeLabels.in("disk", "nvme"))),
-                        "brokers.placement.onNodes[disk]: no node can be all that is asked of this label. Remove what"
-                                + " contradicts."),
+                        "brokers.placement.onNodes[disk]: no node can meet all conditions on this label."
+                                + " Remove one of the conflicting conditions."),
                 arguments(
                         placed(ANYWHERE.onNodes("disk", "hdd").onNodes(NodeLabels.doesNotExist("disk"))),
-                        "brokers.placement.onNodes[disk]: no node can be all that is asked of this label. Remove what"
-                                + " contradicts."),
+                        "brokers.placement.onNodes[disk]: no node can meet all conditions on this label."
+                                + " Remove one of the conflicting conditions."),
                 arguments(
                         placed(ANYWHERE.onNodes("disk", "ssd")
                                 .onNodes(NodeLabels.in("disk", "ssd", "nvme"))
@@ -97,9 +97,9 @@ class SchedulingRulesTest {
                         ""),
                 arguments(
                         placed(ANYWHERE.preferNodesOf("app", "a b")),
-                        "brokers.placement.preferNodesOf[app]: \"a b\" is not a valid label value: at most 63 letters,"
-                                + " digits, \"-\", \"_\" and \".\", starting and ending with a letter or digit. Use an"
-                                + " annotation for other text."));
+                        "brokers.placement.preferNodesOf[app]: \"a b\" is not a valid label value."
+                                + " Use at most 63 letters, digits, \"-\", \"_\" and \".\", starting and ending with a letter"
+                                + " or digit. Use an annotation for other text."));
     }
 
     static Stream<Arguments> taints() {
@@ -109,8 +109,8 @@ class SchedulingRulesTest {
                         placed(ANYWHERE.stayOnFailedNode(Duration.ofMinutes(20))
                                 .tolerate(Toleration.exists("node.kubernetes.io/unreachable")
                                         .evictAfter(Duration.ofMinutes(5)))),
-                        "brokers.placement.tolerate[node.kubernetes.io/unreachable]: the same taint is tolerated twice."
-                                + " Remove one of them."),
+                        "brokers.placement.tolerate[node.kubernetes.io/unreachable]: the same taint is tolerated"
+                                + " twice. Remove one toleration."),
                 arguments(
                         placed(ANYWHERE.tolerate(Toleration.equal("a", "1")).tolerate(Toleration.equal("a", "2"))),
                         ""));
@@ -120,17 +120,17 @@ class SchedulingRulesTest {
         return Stream.of(
                 arguments(
                         named(Brokers.of(3).priorityClass("High")),
-                        "brokers.priorityClass: \"High\" is not a valid name of a PriorityClass: lower-case letters,"
-                                + " digits, \"-\" and \".\". Leave it out for the default."),
+                        "brokers.priorityClass: \"High\" is not a valid PriorityClass name."
+                                + " Use lower-case letters, digits, \"-\" and \".\", or omit the name to use the default."),
                 arguments(
                         named(Brokers.of(3))
                                 .brokerPool("bulk", Brokers.of(1).firstNodeId(9).scheduler("")),
-                        "brokerPools[bulk].scheduler: \"\" is not a valid name of a scheduler: lower-case letters,"
-                                + " digits, \"-\" and \".\". Leave it out for the default."),
+                        "brokerPools[bulk].scheduler: \"\" is not a valid scheduler name."
+                                + " Use lower-case letters, digits, \"-\" and \".\", or omit the name to use the default."),
                 arguments(
                         named(Brokers.of(3).runtimeClass("a_b")),
-                        "brokers.runtimeClass: \"a_b\" is not a valid name of a RuntimeClass: lower-case letters,"
-                                + " digits, \"-\" and \".\". Leave it out for the default."));
+                        "brokers.runtimeClass: \"a_b\" is not a valid RuntimeClass name."
+                                + " Use lower-case letters, digits, \"-\" and \".\", or omit the name to use the default."));
     }
 
     static Stream<Arguments> racks() {
@@ -139,19 +139,19 @@ class SchedulingRulesTest {
         return Stream.of(
                 arguments(
                         named(zone),
-                        "brokers.rack: pods know the zone of their node from Kubernetes 1.35 only, and the output must run on"
-                                + " 1.34. Use Rack.ofZone(image) with an image of kubectl, or"
+                        "brokers.rack: pods can read their node's zone only in Kubernetes 1.35 or newer, but the"
+                                + " description targets Kubernetes 1.34. Use Rack.ofZone(image) with a kubectl image, or"
                                 + " kubernetes(KubernetesVersion.V1_35)."),
                 arguments(named(zone).kubernetes(KubernetesVersion.V1_35), ""),
                 arguments(named(asked), ""),
                 arguments(
                         named(asked).kubernetes(KubernetesVersion.V1_36),
-                        "brokers.rack: the image would have no effect: from Kubernetes 1.35 pods know the zone of their node."
-                                + " Use Rack.ofZone()."),
+                        "brokers.rack: the kubectl image is not needed."
+                                + " In Kubernetes 1.35 or newer, pods can read their node's zone. Use Rack.ofZone()."),
                 arguments(
                         named(Brokers.of(1).rack(Rack.of(" a"))),
-                        "brokers.rack: \" a\" is not a valid name of a rack: one line of text, without blanks around"
-                                + " it. Use e.g. \"a\"."),
+                        "brokers.rack: \" a\" is not a valid rack name."
+                                + " Use one line of text without leading or trailing spaces, e.g. \"a\"."),
                 arguments(
                         named(Brokers.of(3)
                                 .rack(Rack.of("a"))
@@ -161,9 +161,9 @@ class SchedulingRulesTest {
                 arguments(
                         named(Brokers.of(3))
                                 .brokerPool("b", Brokers.of(1).firstNodeId(10).rack(Rack.of("b"))),
-                        "brokers.rack: is missing, and brokerPools[b] has one: while only some brokers have"
-                                + " a rack, Kafka's tools, and with ZooKeeper Kafka itself, assign no replicas. Give all"
-                                + " brokers one, or none."),
+                        "brokers.rack: is missing, but brokerPools[b] has a rack."
+                                + " If only some brokers have a rack, Kafka's tools cannot assign replicas."
+                                + " With ZooKeeper, Kafka itself cannot either. Set a rack for all brokers or for none."),
                 arguments(
                         named(asked)
                                 .brokerPool("b", Brokers.of(1).firstNodeId(10).rack(Rack.of("b"))),

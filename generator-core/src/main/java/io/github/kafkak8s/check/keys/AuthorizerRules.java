@@ -53,8 +53,8 @@ public final class AuthorizerRules {
     /** Why {@link #own} are the pods, as a part of a sentence. */
     public static String why(Layout layout) {
         return own(layout).contains(ANONYMOUS)
-                ? "without TLS and logins, all of them are " + ANONYMOUS
-                : "they log in as the users of the installation before";
+                ? "without TLS and authentication, they connect as " + ANONYMOUS
+                : "they log in as the users of the previous installation";
     }
 
     public static void check(PodSet podSet, Problems problems) {
@@ -70,7 +70,8 @@ public final class AuthorizerRules {
                         && layout.zooKeeper().isPresent()
                         && settings.getOrDefault(ZOOKEEPER_ACLS, "").equalsIgnoreCase("true"),
                 ".config[" + ZOOKEEPER_ACLS + "]",
-                "needs a login to ZooKeeper, which the generated one does not have, and Kafka does not start. Remove it.");
+                "requires ZooKeeper authentication, which the generated ZooKeeper does not provide."
+                        + " Kafka would not start. Remove this setting.");
         String authorizer = settings.getOrDefault(KEY, "").strip();
         if (own.contains(KEY)) {
             authorizer(layout, problems.at(".config[" + KEY + "]"), authorizer);
@@ -89,10 +90,10 @@ public final class AuthorizerRules {
                 authorizer.matches("(org[.]apache[.])?kafka[.].*")
                         && !List.of(TlsConfig.ACLS_IN_KRAFT, TlsConfig.ACLS_IN_ZOOKEEPER)
                                 .contains(authorizer),
-                "\"" + authorizer + "\" is not a class of Kafka. Use " + suitable(layout) + ".");
+                "\"" + authorizer + "\" is not one of Kafka's authorizer classes. Use " + suitable(layout) + ".");
         problems.addIf(
                 layout.hasCertificates() && authorizer.equals(suitable(layout)),
-                "is what acls(false) turns off. Remove one of them.");
+                "turns on ACLs, but acls(false) turns them off. Remove one of the two.");
     }
 
     /** @param said the first setting about ACLs that these brokers have */
@@ -106,16 +107,16 @@ public final class AuthorizerRules {
         problems.addIf(
                 wrong.isPresent(),
                 ".config[" + SUPER_USERS + "]",
-                "\"" + wrong.orElse("") + "\" is not a principal, and Kafka does not start. Write e.g."
-                        + " \"User:ANONYMOUS;User:admin\".");
+                "\"" + wrong.orElse("")
+                        + "\" is not a valid principal, so Kafka would not start. Use e.g. \"User:ANONYMOUS;User:admin\".");
         problems.addIf(
                 wrong.isEmpty()
                         && !layout.hasCertificates()
                         && !users.containsAll(own(layout))
                         && !settings.getOrDefault(EVERYONE, "").strip().equalsIgnoreCase("true"),
                 ".config[" + said + "]",
-                "lets nobody in, not even the brokers: " + why(layout) + ". Set super.users="
+                "locks out all clients and even the brokers: " + why(layout) + ". Set super.users="
                         + String.join(";", own(layout))
-                        + ", separated from others by \";\", or allow.everyone.if.no.acl.found=true.");
+                        + " (separate further users with \";\"), or set allow.everyone.if.no.acl.found=true.");
     }
 }

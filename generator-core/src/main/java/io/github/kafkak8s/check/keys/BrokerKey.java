@@ -114,7 +114,7 @@ public record BrokerKey(String name, String type, String valid, String standard)
         BigDecimal number = new BigDecimal(value);
         BigDecimal most = BigDecimal.valueOf(widest());
         return number.compareTo(most) > 0 || number.compareTo(most.negate().subtract(BigDecimal.ONE)) < 0
-                ? Optional.of("does not fit into a Kafka " + type)
+                ? Optional.of("is out of range for Kafka's type " + type)
                 : range(number);
     }
 
@@ -154,10 +154,10 @@ public record BrokerKey(String name, String type, String valid, String standard)
             return Optional.of("is empty");
         }
         if (type.equals("LIST") && !value.matches(WORDS)) {
-            return Optional.of("has nothing between two commas, or beside one");
+            return Optional.of("contains an empty list item");
         }
         if (type.equals("CLASS") && !value.matches(CLASS)) {
-            return Optional.of("is not the name of a class");
+            return Optional.of("is not a valid class name");
         }
         List<String> words = type.equals("LIST") ? List.of(value.split(",", -1)) : List.of(value);
         List<String> choices = choices();

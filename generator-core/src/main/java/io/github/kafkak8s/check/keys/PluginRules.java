@@ -94,13 +94,13 @@ public final class PluginRules {
         boolean isOfAll = EffectiveConfig.ofGroup(brokers).settings().containsKey(key);
         Problems here = problems.at((isOfAll ? brokers : podSet).settingPath(key));
         String message = "\"" + name + "\" is a plugin that " + name(podSet)
-                + " load, too. Only brokers have its jar, so the others do not start. Add the same to "
+                + " also load. They do not have its jar, so they would not start. Add this to "
                 + (podSet.kind() == PodSet.Kind.CONTROLLER ? "KRaft.dedicated(…)" : podSet.path()) + ": "
                 + additions(brokers) + ".";
         if (IS_IMAGE.matcher(podSet.image().parts().repository()).find()) {
             here.add(message);
         } else {
-            here.adviseIf(true, message + " Ignore this if the image has the class.");
+            here.adviseIf(true, message + " If the image contains the class, ignore this warning.");
         }
     }
 

@@ -22,8 +22,8 @@ public final class SecurityKeys {
     /** Why, as a sentence. */
     public static String reason(Layout layout) {
         return layout.hasCertificates() || hasPasswords(layout)
-                ? "belongs to the generator: it follows from security(…) and listeners(…). Remove it."
-                : "has no effect: no listener has TLS or a login. Remove it, or describe security(…).";
+                ? "is set by the generator, which derives it from security(…) and listeners(…). Remove it."
+                : "has no effect, because no listener uses TLS or authentication. Remove it, or add security(…).";
     }
 
     /** The refused keys, as a regular expression to be found. */

@@ -47,7 +47,7 @@ public final class TieredStorageRules {
                 problems.addIf(
                         own.contains(RenderedKeys.TIERED_STORAGE) && !settings.containsKey(MANAGER),
                         podSet.settingPath(RenderedKeys.TIERED_STORAGE),
-                        "does not work without " + MANAGER + ", the class that stores segments. Set it, too.");
+                        "requires " + MANAGER + ", the class that stores remote segments. Add that setting.");
                 listener(problems, podSet, settings, own);
                 local(problems, podSet, LOCAL_BYTES, "log.retention.bytes", bytes(keys, settings));
                 local(problems, podSet, "log.local.retention.ms", "log.retention.ms", millis(keys, settings));
@@ -68,7 +68,8 @@ public final class TieredStorageRules {
                         && copies > layout.brokerCount(),
                 "brokers.config" + (config.settings().containsKey(key) ? "" : ".plugin") + "[" + key + "]",
                 copies + " exceeds the number of brokers, " + layout.brokerCount()
-                        + ", and Kafka cannot make its list of remote segments. Use at most " + layout.brokerCount()
+                        + ", so Kafka cannot create the topic that lists remote segments. Use at most "
+                        + layout.brokerCount()
                         + ", or remove it.");
     }
 
@@ -88,12 +89,14 @@ public final class TieredStorageRules {
                 own.contains(TieredStorage.LISTENER)
                         && listeners.stream().noneMatch(listener.strip()::equalsIgnoreCase),
                 podSet.settingPath(TieredStorage.LISTENER),
-                "\"" + listener + "\" is not a listener of the brokers, which do not start. Remove it, or use one of "
+                "\"" + listener
+                        + "\" is not a broker listener, so the brokers would not start. Remove this setting, or use one of "
                         + String.join(", ", listeners) + ".");
         problems.addIf(
                 own.contains(RenderedKeys.TIERED_STORAGE) && listener.isEmpty() && TieredStorage.isStandard(settings),
                 podSet.settingPath(RenderedKeys.TIERED_STORAGE),
-                "is not set for all brokers, so Kafka does not find the list of remote segments. Set it in brokers.config.");
+                "is not set for all brokers, so Kafka cannot find the topic that lists remote segments."
+                        + " Set it in brokers.config.");
     }
 
     /** How much of a partition Kafka keeps at all; negative if there is no limit. */
@@ -128,10 +131,10 @@ public final class TieredStorageRules {
         problems.addIf(
                 (own.contains(key) || own.contains(ofAll)) && isMore(kept.get(), most.get()),
                 podSet.settingPath(own.contains(key) ? key : ofAll),
-                "brokers would keep more on their disks, " + key + "="
+                "the local retention (" + key + "="
                         + kept.get().toPlainString()
-                        + ", than Kafka keeps at all, " + ofAll + "="
+                        + ") exceeds the total retention (" + ofAll + "="
                         + most.get().toPlainString()
-                        + ", and do not start. Change one of them.");
+                        + "), so the brokers would not start. Change one of the two.");
     }
 }

@@ -44,7 +44,7 @@ public final class AccessRules {
                 here.addIf(
                         balancers.annotations().containsKey(Names.HOST_ANNOTATION),
                         ".annotation[" + Names.HOST_ANNOTATION + "]",
-                        "is written by the generator, for each broker another one. Remove it.");
+                        "is set by the generator, with a different value for each broker. Remove it.");
             } else if (listener.access() instanceof Access.Gateway gateway) {
                 gateway(here, listener, gateway);
             } else if (listener.access() instanceof Access.Addresses addresses) {
@@ -58,8 +58,7 @@ public final class AccessRules {
         problems.addIf(
                 !isName(domain),
                 "\"" + domain
-                        + "\" is not a valid DNS name, whose last part begins with a letter. Use e.g."
-                        + " \"kafka.example.com\".");
+                        + "\" must be a valid DNS name whose last part begins with a letter. Use e.g. \"kafka.example.com\".");
         int longest = layout.brokers()
                         .pod(Math.max(0, layout.brokers().group().count() - 1))
                         .length()
@@ -67,13 +66,13 @@ public final class AccessRules {
                 + domain.length();
         problems.addIf(
                 longest > NameRules.LONGEST_HOST && NameRules.isDomain(domain),
-                "makes host names of " + longest + " characters; at most " + NameRules.LONGEST_HOST
-                        + " resolve. Use a shorter domain.");
+                "results in host names of " + longest + " characters, but DNS allows at most " + NameRules.LONGEST_HOST
+                        + ". Use a shorter domain.");
         String other = taken.putIfAbsent(domain, listener.name());
         problems.addIf(
                 other != null,
-                "\"" + domain + "\" is the domain of the listener " + other
-                        + ", too, and its names lead elsewhere. Use e.g. \"" + listener.name()
+                "\"" + domain + "\" is already used by the listener " + other
+                        + ". Each listener needs its own host names. Use e.g. \"" + listener.name()
                         + "." + domain + "\".");
     }
 
@@ -82,14 +81,15 @@ public final class AccessRules {
         host(problems.at(".host"), ports.host(), listener, "nodes.example.com");
         problems.addIf(
                 !layout.cluster().brokerPools().isEmpty(),
-                "counts from one broker to the next, which brokers of pools are not. Use Access.loadBalancers.");
+                "node ports are numbered consecutively by broker, which does not work with broker pools."
+                        + " Use Access.loadBalancers.");
         int count = layout.brokers().group().count();
         long last = (long) ports.firstPort() + count - 1;
         if (ports.firstPort() < FIRST_NODE_PORT || last > LAST_NODE_PORT) {
             problems.add(
                     ".firstPort",
-                    "makes the node ports " + ports.firstPort() + " to " + last + " for " + count
-                            + " brokers, and Kubernetes has them from " + FIRST_NODE_PORT + " to " + LAST_NODE_PORT
+                    "results in the node ports " + ports.firstPort() + " to " + last + " for " + count
+                            + " brokers, but Kubernetes allows only " + FIRST_NODE_PORT + " to " + LAST_NODE_PORT
                             + ". Use e.g. 30010.");
             return;
         }
@@ -98,8 +98,9 @@ public final class AccessRules {
             if (other != null) {
                 problems.add(
                         ".firstPort",
-                        "makes the node port " + port + ", which the listener " + other
-                                + " has, too. Leave room for more brokers: use e.g. " + (port + 100) + ".");
+                        "results in the node port " + port + ", which the listener " + other
+                                + " already uses. Choose a port that leaves room for more brokers, e.g. " + (port + 100)
+                                + ".");
                 return;
             }
         }
@@ -110,13 +111,13 @@ public final class AccessRules {
         problems.addIf(
                 addresses.size() != count,
                 "has " + addresses.size() + " addresses for " + count
-                        + " brokers. Give each broker its own, in the order of the pods, and then of the pools.");
+                        + " brokers. List one address per broker, in pod order, with the brokers of pools last.");
         for (int ordinal = 0; ordinal < addresses.size(); ordinal++) {
             String address = addresses.get(ordinal);
             Matcher parts = ADDRESS.matcher(address);
             Problems here = problems.at("[" + ordinal + "]");
             if (!parts.matches() || Integer.parseInt(parts.group("port")) > 65535) {
-                here.add("\"" + address + "\" is not a host and a port. Use e.g. \"kafka-" + ordinal
+                here.add("\"" + address + "\" is not in the form host:port. Use e.g. \"kafka-" + ordinal
                         + ".example.com:9094\", or \"[2001:db8::1]:9094\" for an IPv6 address.");
             } else {
                 String host = parts.group("ip") == null ? parts.group("name") : parts.group("ip");
@@ -124,7 +125,8 @@ public final class AccessRules {
                 here.addIf(
                         addresses.indexOf(address) < ordinal,
                         "\"" + address
-                                + "\" is the address of another broker, too, and clients would write to the wrong one.");
+                                + "\" is already the address of another broker, so clients would write to the wrong broker."
+                                + " Give each broker its own address.");
             }
         }
     }
@@ -135,20 +137,21 @@ public final class AccessRules {
                 .ifPresent(namespace -> problems.addIf(
                         !NameRules.NAMESPACE.matcher(namespace).matches(),
                         ".namespace",
-                        "\"" + namespace + "\" is not a valid name of a namespace. Use e.g. \"infra\"."));
+                        "\"" + namespace + "\" is not a valid namespace name. Use e.g. \"infra\"."));
         problems.addIf(
                 gateway.port() < 1 || gateway.port() > 65535,
                 ".port",
-                gateway.port() + " is not from 1 to 65535. Use e.g. 443.");
+                gateway.port() + " is outside the range 1 to 65535. Use e.g. 443.");
         problems.addIf(
                 !listener.isEncrypted(),
-                "passes connections on by the host name in them, and those without TLS have none. Use Listener.scram.");
+                "a Gateway routes connections by their TLS host name, but this listener does not use TLS."
+                        + " Use Listener.scram.");
     }
 
     /** With TLS, a certificate contains the host: it is a name that DNS resolves, or a whole IP address. */
     private static void host(Problems problems, String host, Listener listener, String example) {
         if (UNSPECIFIED.matcher(host).matches()) {
-            problems.add("\"" + host + "\" is no address that clients can connect to. Use e.g. \"" + example
+            problems.add("\"" + host + "\" is not an address that clients can connect to. Use e.g. \"" + example
                     + "\" or \"192.0.2.1\".");
             return;
         }

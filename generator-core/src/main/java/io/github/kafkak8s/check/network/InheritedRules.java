@@ -25,11 +25,11 @@ public final class InheritedRules {
 
     private static final Map<Integer, String> TAKEN = Map.of(
             Port.REPLICATION_TLS.number(),
-            "of connections between brokers with TLS",
+            "for TLS connections between brokers",
             Port.CONTROLLER_TLS.number(),
-            "of the controllers with TLS",
+            "for TLS connections to controllers",
             Port.JMX,
-            "of JMX");
+            "for JMX");
 
     private InheritedRules() {}
 
@@ -40,29 +40,33 @@ public final class InheritedRules {
             problems.addIf(
                     loginWithoutTls,
                     "listeners",
-                    "have Listener.inherited, which is for clients of an installation that is taken over. Use Listener.scram, or add"
-                            + " security(s -> s.inherited(…)).");
+                    "contain Listener.inherited, which is only for clients of an installation that you take"
+                            + " over. Use Listener.scram, or add security(s -> s.inherited(…)).");
             return;
         }
         Inherited inherited = layout.inherited().get();
         problems.addIf(
                 inherited.passwords().isPresent() && layout.hasAcls(),
                 "security.acls",
-                "would let those in no longer who log in without TLS. Add acls(false), and keep it until the cluster has TLS.");
+                "would lock out users who log in without TLS. Add acls(false), and keep it until the cluster"
+                        + " uses TLS.");
         Problems here = problems.at("security.inherited");
         ports(layout, here, inherited);
         here.addIf(
                 layout.hasCertificates() && layout.cluster().security().step().isEmpty(),
-                "has no effect: with TLS, pods use other listeners. Remove it, or add step(…) while pods without TLS run.");
+                "has no effect, because pods with TLS use other listeners."
+                        + " Remove inherited(…), or add step(…) if pods without TLS are still running.");
         logins(layout, here, inherited, loginWithoutTls);
     }
 
     private static void port(Problems problems, int port) {
         problems.addIf(
                 port < 1024 || port > 65535 || TAKEN.containsKey(port),
-                port + " is not from 1024 to 65535, or is the port "
-                        + TAKEN.getOrDefault(port, "of a privileged program")
-                        + ". Stop all pods together instead, and remove inherited(…).");
+                port
+                        + (TAKEN.containsKey(port)
+                                ? " is already the port " + TAKEN.get(port)
+                                : " is outside the range for unprivileged containers, 1024 to 65535")
+                        + ". Stop all pods at once instead, and remove inherited(…).");
     }
 
     private static void ports(Layout layout, Problems problems, Inherited inherited) {
@@ -71,41 +75,44 @@ public final class InheritedRules {
                 !LISTENER.matcher(name).matches() || name.length() > LONGEST,
                 ".listener",
                 "\"" + name
-                        + "\" is not at most 15 capital letters, digits and single \"_\", first a letter, as INTERNAL is. A listener of"
-                        + " another name cannot be taken over pod by pod: stop all pods together, and remove inherited(…).");
+                        + "\" must start with a letter and have at most 15 capital letters, digits and single \"_\","
+                        + " e.g. INTERNAL. Other names do not allow a takeover pod by pod."
+                        + " Stop all pods at once instead, and remove inherited(…).");
         problems.addIf(
                 Set.of("CONTROLLER", "CONTROLLER_TLS", "REPLICATION_TLS", "METRICS")
                         .contains(name),
                 ".listener",
                 "\"" + name
-                        + "\" is a name of the generator. Stop all pods together instead, and remove inherited(…).");
+                        + "\" is a name that the generator reserves. Stop all pods at once instead, and remove inherited(…).");
         port(problems.at(".port"), inherited.port());
         port(problems.at(".controllerPort"), inherited.controllerPort());
         problems.addIf(
                 layout.isWithKRaft() && inherited.port() == inherited.controllerPort(),
                 ".port",
                 inherited.port()
-                        + " is the port of the controllers, too. Name that of controller.quorum.voters with controllerPort(…).");
+                        + " is also the controller port. Set controllerPort(…) to the port in controller.quorum.voters.");
         for (Listener listener : layout.clientListeners()) {
             problems.addIf(
                     layout.isWithKRaft() && listener.port() == inherited.controllerPort(),
                     ".controllerPort",
-                    inherited.controllerPort() + " is the port of the listener " + listener.name()
-                            + ", too. Name that of controller.quorum.voters.");
+                    inherited.controllerPort() + " is already used by the listener " + listener.name()
+                            + ". Use the port in controller.quorum.voters.");
             boolean sameName = listener.name().equals(name.toLowerCase(Locale.ROOT));
             boolean samePort = listener.port() == inherited.port();
             problems.addIf(
                     sameName != samePort,
-                    name + " " + inherited.port() + " and the listener " + listener.name() + " " + listener.port()
-                            + " for clients have the same " + (sameName ? "name" : "port")
-                            + ". If clients use the listener between brokers, give both the same name and port.");
+                    name + " (port " + inherited.port() + ") and the client listener " + listener.name() + " (port "
+                            + listener.port()
+                            + ") have the same " + (sameName ? "name" : "port")
+                            + ". If clients use the inter-broker listener, give both listeners the same name and port.");
             boolean open = inherited.passwords().isEmpty() || inherited.brokerLogin() == Login.NONE;
             problems.addIf(
                     sameName
                             && samePort
                             && listener.protocol()
                                     != (open ? SecurityProtocol.PLAINTEXT : SecurityProtocol.SASL_PLAINTEXT),
-                    "and the listener " + listener.name() + " for clients are one, and log in differently. Use "
+                    "is the same listener as the client listener " + listener.name()
+                            + ", but their authentication differs. Use "
                             + (open ? "Listener.plaintext" : "Listener.inherited") + ".");
         }
     }
@@ -123,7 +130,7 @@ public final class InheritedRules {
                         && ((otherController && inherited.passwords().isPresent())
                                 || inherited.controllerPort() != defaults.controllerPort()),
                 ".controllerPort",
-                "and the user of controllers have no effect with ZooKeeper. Remove them.");
+                "the controller port and the controller user have no effect with ZooKeeper. Remove them.");
         problems.addIf(
                 inherited.passwords().isEmpty()
                         && !inherited
@@ -134,31 +141,33 @@ public final class InheritedRules {
         problems.addIf(
                 layout.isWithZooKeeper() && inherited.controllerLogin() != defaults.controllerLogin(),
                 ".logins",
-                "to controllers have no effect with ZooKeeper. Use Login.PLAIN for them.");
+                "the controller login has no effect with ZooKeeper. Leave it at the default, Login.PLAIN.");
         inherited.passwords().ifPresent(secret -> NameRules.object(problems.at(".passwords"), "Secret", secret));
         problems.addIf(
                 clients && inherited.passwords().isEmpty(),
                 ".passwords",
-                "are missing, and Listener.inherited needs them. Name the Secret with the passwords, or use Listener.plaintext.");
+                "are missing, but Listener.inherited requires them."
+                        + " Pass the name of their Secret to passwords(…), or use Listener.plaintext.");
         problems.addIf(
                 !clients && !inherited.clientUsers().isEmpty(),
                 ".clientUsers",
-                "have no effect: no listener for clients is Listener.inherited. Remove them.");
+                "have no effect without a Listener.inherited. Remove them.");
         List<String> users = Stream.concat(
                         Stream.of(inherited.brokerUser(), inherited.controllerUser()), inherited.clientUsers().stream())
                 .toList();
         users.stream()
                 .filter(user -> !USER.matcher(user).matches())
-                .forEach(
-                        user -> problems.add(
-                                ".users[" + user + "]",
-                                "is no name of a user: letters, digits, \"-\", \"_\" and \".\". Such a user must get another name before."));
+                .forEach(user -> problems.add(
+                        ".users[" + user + "]",
+                        "is not a valid user name. Only letters, digits, \"-\", \"_\" and \".\" are allowed."
+                                + " Rename the user before the takeover."));
         boolean isShared = layout.replication().get(0).clients().isPresent();
         Set<String> once = new HashSet<>(isShared ? Set.of(inherited.brokerUser()) : Set.of());
         inherited.clientUsers().stream()
                 .filter(user -> !once.add(user))
-                .forEach(user -> problems.add(
-                        ".clientUsers[" + user + "]",
-                        "is listed twice, or is the user of the brokers, whose listener clients use. Remove it."));
+                .forEach(
+                        user -> problems.add(
+                                ".clientUsers[" + user + "]",
+                                "is listed twice, or is the broker user, who can already log in on the shared listener. Remove it."));
     }
 }

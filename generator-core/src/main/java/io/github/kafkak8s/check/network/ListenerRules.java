@@ -24,15 +24,15 @@ public final class ListenerRules {
 
     private static final Map<Integer, String> TAKEN_PORTS = Map.of(
             Port.REPLICATION_TLS.number(),
-            "of connections between brokers",
+            "for connections between brokers",
             Port.CONTROLLER_TLS.number(),
             "of the controllers",
             Port.REPLICATION.number(),
-            "of connections between brokers",
+            "for connections between brokers",
             Port.CONTROLLER.number(),
             "of the controllers",
             Port.JMX,
-            "of JMX");
+            "for JMX");
 
     private ListenerRules() {}
 
@@ -41,19 +41,18 @@ public final class ListenerRules {
                 layout.cluster().networking().defaultPeers().isPresent()
                         && !layout.cluster().listeners().isEmpty(),
                 "networking.clientPeers",
-                "has no effect beside listeners(…), which name their own peers. Remove it, and add its peers to the listener:"
-                        + " peers(…).");
+                "has no effect when listeners(…) is set. Move these peers to the listener's peers(…).");
         Map<Integer, String> ports = new HashMap<>();
         Set<String> names = new HashSet<>();
         for (Listener listener : layout.clientListeners()) {
             Problems here = problems.at(path(listener));
             if (!NAME.matcher(listener.name()).matches()) {
-                here.add(
-                        "is not a valid name of a listener: at most 15 lower-case letters and digits, first a letter. Use e.g. \"public\".");
+                here.add("is not a valid listener name. Use at most 15 lower-case letters and digits, starting with a"
+                        + " letter, e.g. \"public\".");
             } else if (TAKEN.contains(listener.name())) {
-                here.add("has a name of the generator. Use another one, such as \"client\".");
+                here.add("has a name that the generator reserves. Use a different name, such as \"client\".");
             }
-            here.addIf(!names.add(listener.name()), "is listed twice. Give each listener a name of its own.");
+            here.addIf(!names.add(listener.name()), "is listed twice. Give each listener a unique name.");
             port(layout, here.at(".port"), listener, ports);
             protection(layout, here, listener);
             listener.tokens().ifPresent(tokens -> TokenRules.check(here.at(".tokens"), tokens));
@@ -63,14 +62,14 @@ public final class ListenerRules {
                             && isLimited(listener)
                             && !isLimitedByRanges(listener),
                     ".peers",
-                    "have no effect without NetworkPolicies, and everyone could connect. Remove them, or"
-                            + " networkPolicies(false).");
+                    "have no effect without NetworkPolicies, so anyone could connect."
+                            + " Remove the peers, or remove networkPolicies(false).");
             here.addIf(
                     listener.access() instanceof Access.Gateway
                             && !listener.sourceRanges().isEmpty(),
                     ".peers",
-                    "name addresses of clients, and NetworkPolicies see the Gateway's pods. Name its namespace, or limit the"
-                            + " clients there.");
+                    "contain client addresses, but NetworkPolicies see only the Gateway's pods."
+                            + " Use the Gateway's namespace as the peer, or restrict clients at the Gateway.");
         }
     }
 
@@ -83,14 +82,14 @@ public final class ListenerRules {
         int port = listener.port();
         problems.addIf(
                 port < 1024 || port > 65535,
-                port + " is not from 1024 to 65535, as a port of an unprivileged container is. Use e.g. 9092.");
+                port + " is outside the range for unprivileged containers, 1024 to 65535. Use e.g. 9092.");
         // Old and new pods may share one with clients: InheritedRules says whether they do.
         boolean isFree = (layout.isWithZooKeeper() && port == Port.CONTROLLER.number())
                 || layout.inherited()
                         .filter(inherited -> inherited.port() == port)
                         .isPresent();
         String other = isFree ? ports.get(port) : TAKEN_PORTS.getOrDefault(port, ports.get(port));
-        problems.addIf(other != null, port + " is the port " + other + ", too. Use another number.");
+        problems.addIf(other != null, port + " is already the port " + other + ". Use a different port.");
         ports.putIfAbsent(port, "of the listener " + listener.name());
     }
 
@@ -109,11 +108,11 @@ public final class ListenerRules {
         problems.addIf(
                 listener.openAccepted() && !(open && listener.isOutside()),
                 ".acceptOpen",
-                "has no effect: the listener is not open to the outside. Remove it.");
+                "applies only to a listener without TLS that is exposed outside Kubernetes. Remove it.");
         problems.addIf(
                 open && listener.certificates().isPresent(),
                 ".certificates",
-                "have no effect: the listener has no TLS. Remove them, or use Listener.scram.");
+                "have no effect, because the listener does not use TLS. Remove them, or use Listener.scram.");
     }
 
     /** Whether the description restricts who may connect. For internal listeners, the own namespace is only the default. */

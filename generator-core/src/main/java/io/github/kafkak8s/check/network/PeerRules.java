@@ -34,15 +34,14 @@ public final class PeerRules {
         boolean pods = peer.namespaceLabels().isPresent() || !peer.podLabels().isEmpty();
         problems.addIf(
                 peer.cidr().isPresent() && pods,
-                "is a range of addresses with labels, which are for pods. Use two peers.");
+                "combines an address range with labels, which select pods. Use two separate peers.");
         Map<String, String> namespace = new TreeMap<>(peer.namespaceLabels().orElseGet(Collections::emptySortedMap));
         String name = namespace.remove(NAMESPACE_LABEL);
         problems.addIf(
                 name != null && !NameRules.NAMESPACE.matcher(name).matches(),
                 ".namespace",
-                "\"" + name
-                        + "\" is not a valid name of a namespace, so nobody could connect. Use at most 63 lower-case"
-                        + " letters, digits and \"-\".");
+                "\"" + name + "\" is not a valid namespace name, so this peer would match no pod."
+                        + " Use at most 63 lower-case letters, digits and \"-\".");
         LabelRules.labels(problems.at(".namespace"), namespace);
         LabelRules.labels(problems.at(".podLabel"), peer.podLabels());
         peer.cidr()
@@ -50,8 +49,8 @@ public final class PeerRules {
                         !isCidr(cidr),
                         ".cidr",
                         "\"" + cidr
-                                + "\" is not a valid CIDR: the first address of a range and the length of its prefix."
-                                + " Use e.g. \"10.20.0.0/16\" or \"2001:db8::/32\"."));
+                                + "\" is not a valid CIDR. Write the first address of the range and the prefix length, e.g."
+                                + " \"10.20.0.0/16\" or \"2001:db8::/32\"."));
     }
 
     public static boolean isAddress(String text) {

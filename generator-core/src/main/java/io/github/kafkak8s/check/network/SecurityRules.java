@@ -28,12 +28,12 @@ public final class SecurityRules {
                     listener.certificates().orElse(null) instanceof Certificates.OfSecret given
                             && given.subject().isPresent(),
                     ".certificates.subject",
-                    "has no effect: only the cluster's own certificate is a user. Remove it.");
+                    "has no effect, because only the cluster's own certificate is used to log in. Remove it.");
         }
         problems.addIf(
                 security.step().isPresent() && !layout.hasCertificates(),
                 "security.step",
-                "is for a cluster with certificates. Add certificates(…), or remove it.");
+                "requires certificates. Add certificates(…), or remove step(…).");
         problems.addIf(
                 layout.isZooKeeperEncrypted() && !layout.hasCertificates(),
                 "coordination.mutualTls",
@@ -45,17 +45,17 @@ public final class SecurityRules {
                     !security.superUsers().isEmpty(),
                     "security.superUsers",
                     "have no effect without " + (layout.hasCertificates() ? "ACLs" : "certificates")
-                            + ", since everybody may do everything. Remove them, or add "
+                            + ", because every client has full access. Remove them, or add "
                             + (layout.hasCertificates() ? "acls(true)." : "certificates(…)."));
             problems.addIf(
                     !security.acls() && !layout.hasCertificates(),
                     "security.acls",
-                    "has no effect: without certificates there are no ACLs. Remove it.");
+                    "has no effect, because a cluster without certificates has no ACLs. Remove it.");
             problems.addIf(
                     security.certificates().orElse(null) instanceof Certificates.OfSecret given
                             && given.subject().isPresent(),
                     "security.certificates.subject",
-                    "has no effect without ACLs. Remove it, or acls(false).");
+                    "has no effect without ACLs. Remove the subject, or remove acls(false).");
         }
     }
 
@@ -73,34 +73,36 @@ public final class SecurityRules {
             problems.addIf(
                     subject.isEmpty(),
                     "security.certificates.subject",
-                    "is missing, and with ACLs brokers would not let each other in. Add the subject of the certificate:"
-                            + " Certificates.secret(\"" + given.name() + "\").subject(\"CN=…\").");
+                    "is missing. With ACLs, the brokers would reject each other."
+                            + " Add the certificate's subject with Certificates.secret(\"" + given.name()
+                            + "\").subject(\"CN=…\").");
             subject.ifPresent(name -> subject(problems.at("security.certificates.subject"), name));
         }
         List<String> users = security.superUsers();
         for (int i = 0; i < users.size(); i++) {
             String user = users.get(i);
             Problems here = problems.at("security.superUsers[" + user + "]");
-            here.addIf(user.startsWith("User:"), "begins with \"User:\", which the generator adds. Remove that.");
+            here.addIf(user.startsWith("User:"), "begins with \"User:\", which the generator adds. Remove the prefix.");
             here.addIf(
                     users.indexOf(user) < i
                             || TlsSecret.subject(layout.cluster())
                                     .filter(user::equals)
                                     .isPresent(),
-                    "is listed twice, or is the cluster itself. Remove it.");
+                    "is listed twice, or is the cluster's own user. Remove it.");
             if (user.contains("=")) {
                 subject(here, withoutListener(layout, user));
             } else if (!user.startsWith("User:")) {
                 here.addIf(
                         !USER.matcher(user).matches() || user.equals("ANONYMOUS"),
-                        "is no name of a user: letters, digits, \"-\", \"_\", \".\", \"+\" and \"@\". Nor is ANONYMOUS, which is everybody without a login.");
+                        "is not a valid user name. Use letters, digits, \"-\", \"_\", \".\", \"+\" and \"@\"."
+                                + " ANONYMOUS is not allowed, because it stands for all unauthenticated clients.");
             }
         }
         problems.addIf(
                 layout.zooKeeper().isPresent() && !layout.cluster().networking().networkPolicies(),
                 "networking.networkPolicies",
-                "are what keeps others from ZooKeeper, and whoever reaches it writes ACLs for themselves. Remove"
-                        + " networkPolicies(false), or say acls(false).");
+                "are required to protect ZooKeeper. Any client that reaches ZooKeeper can change the ACLs."
+                        + " Remove networkPolicies(false), or add acls(false).");
     }
 
     /** Users of another CA begin with the name of their listener. */
@@ -118,7 +120,8 @@ public final class SecurityRules {
     public static void subject(Problems problems, String subject) {
         if (!isUser(subject)) {
             problems.add("\"" + subject
-                    + "\" cannot be a user: it is empty, or has a \";\" or another character than those of ASCII.");
+                    + "\" is not a valid user name. It must not be empty, and may contain only printable ASCII"
+                    + " characters other than \";\".");
             return;
         }
         try {
@@ -127,7 +130,7 @@ public final class SecurityRules {
                     normal.isEmpty() || !normal.equals(subject),
                     "\"" + subject + "\" is not how Kafka writes this subject. Use \"" + normal + "\".");
         } catch (IllegalArgumentException e) {
-            problems.add("\"" + subject + "\" is not the subject of a certificate. Use e.g. \"CN=payments,OU=kafka\".");
+            problems.add("\"" + subject + "\" is not a valid certificate subject. Use e.g. \"CN=payments,OU=kafka\".");
         }
     }
 

@@ -22,18 +22,17 @@ final class TokenRules {
                         url -> problems.addIf(
                                 !URL.matcher(url).matches() || Secrets.isIn(url),
                                 ".jwks",
-                                "\"" + url
-                                        + "\" is not a URL with http or https, without a login. Use the jwks_uri of the issuer, such as"
-                                        + " \"https://login.example.com/certs\"."),
+                                "\"" + url + "\" must be an http or https URL without credentials."
+                                        + " Use the issuer's jwks_uri, such as \"https://login.example.com/certs\"."),
                         () -> problems.add(
                                 ".jwks",
-                                "is missing, and without keys brokers cannot check tokens. Add the jwks_uri of the issuer, such as"
-                                        + " jwks(\"https://login.example.com/certs\")."));
+                                "is missing. Brokers need the issuer's keys to verify tokens."
+                                        + " Add the issuer's jwks_uri, such as jwks(\"https://login.example.com/certs\")."));
         problems.addIf(
                 tokens.audience().isEmpty(),
                 ".audience",
-                "is missing, and tokens for other services would be accepted. Add the one of this cluster, such as"
-                        + " audience(\"kafka\").");
+                "is missing, so brokers would accept tokens meant for other services."
+                        + " Add this cluster's audience, such as audience(\"kafka\").");
         tokens.audience().forEach(audience -> text(problems.at(".audience"), audience));
         tokens.principalClaim().ifPresent(claim -> text(problems.at(".principalClaim"), claim));
     }
@@ -41,7 +40,7 @@ final class TokenRules {
     private static void text(Problems problems, String text) {
         problems.addIf(
                 !TEXT.matcher(text).matches(),
-                "\"" + text
-                        + "\" is not a word of letters, digits and . _ ~ : / + = % ? & -. Use it as it is in the tokens.");
+                "\"" + text + "\" must consist of letters, digits and the characters . _ ~ : / + = % ? & -."
+                        + " Use the value exactly as it appears in the tokens.");
     }
 }

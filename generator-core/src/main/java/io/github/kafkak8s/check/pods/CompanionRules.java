@@ -53,13 +53,14 @@ public final class CompanionRules {
             here.addIf(
                     !names.add(companion.name())
                             || OF_PODS.matcher(companion.name()).matches(),
-                    "has the name of another companion, or of a part of the cluster. Remove one, or rename it.");
+                    "has the same name as another companion or a part of the cluster. Rename or remove this companion.");
             Login login = Login.of(layout, companion);
             here.addIf(
                     !login.application().uses().isEmpty()
                             && !login.isNeeded()
                             && login.listener().isOutside(),
-                    "finds only listeners that send it to addresses outside. Add Listener.plaintext(\"client\", 9092).");
+                    "needs an internal listener, but all listeners advertise addresses outside Kubernetes."
+                            + " Add Listener.plaintext(\"client\", 9092).");
             here.addIf(login.isInherited() && !login.application().uses().isEmpty(), ApplicationRules.WITHOUT_TLS);
             CompanionPods.problems(layout, companion).forEach(here::add);
             ImageRules.scripts(here.at(".image"), companion.settings().image());
@@ -68,8 +69,8 @@ public final class CompanionRules {
                     !layout.cluster().networking().networkPolicies()
                             && !companion.settings().peers().isEmpty(),
                     ".peers",
-                    "have no effect without NetworkPolicies, and everyone could connect. Remove them, or"
-                            + " networkPolicies(false).");
+                    "have no effect without NetworkPolicies, so anyone could connect."
+                            + " Remove the peers, or remove networkPolicies(false).");
             if (NameRules.label(here, Names.companion(layout.cluster(), companion.name()))) {
                 container(layout, here, companion, companion.isSidecar() ? ports : new ArrayList<>());
             }
@@ -77,13 +78,14 @@ public final class CompanionRules {
                 here.addIf(
                         !FILE.matcher(name).matches() || (companion.isSidecar() && !files.add(name)),
                         ".files[" + name + "]",
-                        "is no valid name of a file, or that of another file of the brokers. Use e.g. \""
+                        "is not a valid file name, or the brokers already have a file with this name. Use e.g. \""
                                 + companion.name() + ".yaml\".");
                 LabelRules.text(here.at(".files[" + name + "]"), text);
                 here.addIf(
                         Secrets.isIn(text),
                         ".files[" + name + "]",
-                        "looks like it has a secret, and no secret passes through the description. Use envFromSecret.");
+                        "contains text that looks like a secret, and would end up in Git."
+                                + " Store it in a Kubernetes Secret, and use envFromSecret.");
             });
         }
     }
@@ -100,15 +102,17 @@ public final class CompanionRules {
         problems.addIf(
                 !companion.settings().peers().isEmpty() && ports.stream().allMatch(Port::isMetrics),
                 ".peers",
-                "has no effect: it has no port but for metrics, which everybody may read. Remove it.");
+                "have no effect, because the companion has no ports except for metrics, which are open to"
+                        + " all. Remove the peers.");
         problems.addIf(
                 companion.readyPath().isPresent() && ports.isEmpty(),
                 ".readyPath",
-                "has no port to ask. Add one to the container.");
+                "requires a port for the readiness probe. Add a port to the container.");
         problems.addIf(
                 companion.isSidecar()
                         && !Login.of(layout, companion).application().uses().isEmpty(),
                 ".access",
-                "has no effect beside brokers, whose pods have no Secret for it. Give the companion a pod of its own.");
+                "has no effect in broker pods, which have no Secret for the companion."
+                        + " Run the companion in its own pod.");
     }
 }

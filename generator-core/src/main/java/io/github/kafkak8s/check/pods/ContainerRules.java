@@ -44,7 +44,7 @@ public final class ContainerRules {
             container(here, container, names);
             here.addIf(
                     !container.ports().isEmpty(),
-                    "has ports, which have no effect: it ends before the others start. Remove them.");
+                    "has ports, but an init container exits before the other containers start. Remove the ports.");
         }
         for (ExtraContainer container : additions.containers()) {
             container(problems.at(".container[" + container.name() + "]"), container, names);
@@ -55,13 +55,13 @@ public final class ContainerRules {
     /** @param others names that the pod has already; gets this one, too */
     static void name(Problems problems, String kind, String example, String name, boolean isOwn, Set<String> others) {
         if (!LABEL.matcher(name).matches()) {
-            problems.add(
-                    "is not a valid name of a " + kind + ": at most 63 lower-case letters, digits and \"-\", but no"
-                            + " \"-\" at the start or the end. Use e.g. \"" + example + "\".");
+            problems.add("is not a valid " + kind
+                    + " name. Use at most 63 lower-case letters, digits and \"-\", with no \"-\" at either end, e.g. \""
+                    + example + "\".");
         } else if (isOwn) {
-            problems.add("is a " + kind + " of the generator. Use another name.");
+            problems.add("is a " + kind + " name that the generator reserves. Use a different name.");
         } else if (!others.add(name)) {
-            problems.add("is listed twice. Give each " + kind + " a name of its own.");
+            problems.add("is listed twice. Give each " + kind + " a unique name.");
         }
     }
 
@@ -73,13 +73,13 @@ public final class ContainerRules {
         problems.addIf(
                 command.stream().anyMatch(text -> text.indexOf(0) >= 0),
                 ".command",
-                "has a character NUL, where Linux would end the word. Remove it.");
+                "contains a NUL character, where Linux would cut off the argument. Remove the character.");
         // An option and its value may be two words.
         problems.addIf(
                 Secrets.isIn(String.join(" ", command)),
                 ".command",
-                "looks like a secret, and no secret passes through the description. Refer to a variable from"
-                        + " envFromSecret, as $(NAME).");
+                "looks like a secret, and would end up in Git. Store it in a Kubernetes Secret, use"
+                        + " envFromSecret, and refer to the environment variable as $(NAME).");
         EnvironmentRules.environment(problems, container.environment());
         ResourceRules.container(problems.at(".resources"), container.resources());
     }
@@ -88,7 +88,7 @@ public final class ContainerRules {
         List<Port> taken = new ArrayList<>(podSet.ports());
         taken.addAll(Port.of(Companions.ofFeatures(podSet)));
         if (podSet.isKafka() && podSet.cluster().metrics() instanceof Metrics.JmxSidecar) {
-            taken.add(new Port("of JMX", Port.JMX));
+            taken.add(new Port("for JMX", Port.JMX));
         }
         Additions additions = podSet.group().pods().additions();
         ports(problems, additions.ports(), taken);
@@ -103,21 +103,21 @@ public final class ContainerRules {
             Problems here = problems.at(".port[" + port.name() + "]");
             here.addIf(
                     !PORT.matcher(port.name()).matches(),
-                    "is not a valid name of a port: at most 15 lower-case letters, digits and single \"-\", with a letter. Use e.g."
-                            + " \"grpc\".");
+                    "is not a valid port name. Use at most 15 lower-case letters, digits and single \"-\","
+                            + " including at least one letter, e.g. \"grpc\".");
             here.addIf(
                     port.number() < 1 || port.number() > HIGHEST_PORT,
-                    port.number() + " is not from 1 to 65535. Use e.g. 8080.");
+                    port.number() + " is outside the range 1 to 65535. Use e.g. 8080.");
             taken.stream()
                     .filter(other -> other.name().equals(port.name()))
                     .findFirst()
-                    .ifPresent(other -> here.add("is a name of the port " + other.number()
-                            + " of the same pod, too. Give each a name of its own."));
+                    .ifPresent(other -> here.add("is already the name of port " + other.number()
+                            + " in the same pod. Give each port a unique name."));
             taken.stream()
                     .filter(other -> other.number() == port.number())
                     .findFirst()
-                    .ifPresent(other -> here.add(port.number() + " is the port " + other.name()
-                            + " of the same pod, too. Use another number."));
+                    .ifPresent(other -> here.add(port.number() + " is already used by the port " + other.name()
+                            + " in the same pod. Use a different number."));
             taken.add(new Port(port.name(), port.number()));
         }
     }

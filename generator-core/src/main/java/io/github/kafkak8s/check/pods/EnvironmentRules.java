@@ -69,7 +69,7 @@ public final class EnvironmentRules {
             Problems here = problems.at(".env[" + name + "]");
             here.addIf(
                     HEAP.matcher(value).find() && !owned.contains(name),
-                    "sets the heap of every JVM of the pod, whatever the memory is. Use heap or heapPercent.");
+                    "sets the heap of every JVM in the pod, regardless of the pod's memory. Use heap or heapPercent.");
             if (podSet.isKafka()) {
                 kafka(podSet.cluster(), here, name, value);
             }
@@ -90,15 +90,18 @@ public final class EnvironmentRules {
             Problems here = problems.at(".env[" + name + "]");
             name(here, name);
             LabelRules.text(here, value);
-            here.addIf(value.indexOf(0) >= 0, "the value has a character NUL, where Linux would end it. Remove it.");
+            here.addIf(
+                    value.indexOf(0) >= 0,
+                    "the value contains a NUL character, where Linux would cut it off. Remove the character.");
             int bytes = (name + "=" + value).getBytes(StandardCharsets.UTF_8).length;
             here.addIf(
                     bytes >= LONGEST,
-                    "has " + bytes + " bytes with its name, and Linux starts no program with more than " + (LONGEST - 1)
-                            + " in one variable. Use a file of a ConfigMap.");
+                    "has " + bytes + " bytes including its name, but Linux allows at most " + (LONGEST - 1)
+                            + " per environment variable. Mount the value as a file from a ConfigMap.");
             here.addIf(
                     Secrets.isVariable(name, value),
-                    "looks like a secret, and no secret passes through the description. Use envFromSecret.");
+                    "looks like a secret, and would end up in Git. Store it in a Kubernetes Secret, and use"
+                            + " envFromSecret.");
         });
         int all = environment.variables().entrySet().stream()
                 .mapToInt(variable -> variable.toString().getBytes(StandardCharsets.UTF_8).length)
@@ -106,16 +109,16 @@ public final class EnvironmentRules {
         problems.addIf(
                 all > MOST,
                 ".env",
-                "has " + all + " bytes, and Kubernetes stores no object of more than 1.5 MiB. Use at most " + MOST
-                        + ", and files of a ConfigMap for the rest.");
+                "has " + all + " bytes, and Kubernetes limits a whole object to 1.5 MiB. Use at most " + MOST
+                        + " bytes, and mount the rest as files from a ConfigMap.");
         NameRules.secrets(problems.at(".envFromSecret"), environment.secrets());
     }
 
     private static void name(Problems problems, String name) {
         problems.addIf(
                 !NAME.matcher(name).matches(),
-                "is not a valid name of a variable: letters, digits and \"_\", not starting with a digit. Use e.g."
-                        + " \"TZ\".");
+                "is not a valid environment variable name. Use letters, digits and \"_\", and do not start"
+                        + " with a digit, e.g. \"TZ\".");
     }
 
     /** What would replace a variable of the generator, or break what runs in the main container. */
@@ -123,11 +126,10 @@ public final class EnvironmentRules {
         if (name.equals(LoggingConfig.VARIABLE) && owned.contains(name)) {
             problems.add(JvmRules.LOGGING);
         } else if (owned.contains(name)) {
-            problems.add("belongs to the generator, which sets it in the container or in start.sh. Remove it.");
+            problems.add("is set by the generator, in the container or in start.sh. Remove it.");
         } else if (name.equals("JMX_PORT")) {
-            problems.add(
-                    "would break every kafka-*.sh that is run with kubectl exec: each would open that port again. Use"
-                            + " metrics.");
+            problems.add("would break every kafka-*.sh tool that you run with kubectl exec, because each tool would"
+                    + " try to open the same port. Use metrics(…).");
         }
     }
 
@@ -138,17 +140,16 @@ public final class EnvironmentRules {
                 && SettableKeys.variables(cluster.version()).stream()
                         .anyMatch(pattern ->
                                 Pattern.compile(pattern).matcher(name).find())) {
-            problems.add(
-                    "has no effect: only the entrypoint of the image would read it, which does not run here. Write config(c ->"
-                            + " c.set(\"" + key + "\", \"" + value + "\")) instead.");
+            problems.add("has no effect, because the pods do not run the image's entrypoint, which reads it."
+                    + " Use Brokers.of(…).config(c -> c.set(\"" + key + "\", \"" + value + "\")) instead.");
         }
         problems.addIf(
                 AGENT.matcher(value).find(),
-                "starts an agent in every JVM of the pod, also in those of probes, which then fail. Use jvmOption.");
+                "starts an agent in every JVM in the pod, which makes the probes fail. Use jvmOption.");
         problems.addIf(
                 COLLECTOR.matcher(value).find(),
-                "chooses a garbage collector in every JVM of the pod, also in those of probes, which have another one"
-                        + " and then fail. Use garbageCollector.");
+                "selects a garbage collector for every JVM in the pod."
+                        + " The probes already use a different collector, so they would fail. Use garbageCollector.");
     }
 
     private static void source(Problems problems, EnvironmentSource source) {
@@ -160,8 +161,8 @@ public final class EnvironmentRules {
                 problems.addIf(
                         !FIELDS.contains(field.path()),
                         "\"" + field.path()
-                                + "\" is not a field that a container can have. Use e.g. \"metadata.namespace\""
-                                + " or \"metadata.labels['example.com/tier']\".");
+                                + "\" is not a pod field that Kubernetes can expose as an environment variable. Use e.g."
+                                + " \"metadata.namespace\" or \"metadata.labels['example.com/tier']\".");
             }
         } else if (source instanceof EnvironmentSource.ConfigMapKey of) {
             key(problems, "ConfigMap", of.configMap(), of.key());
@@ -174,6 +175,6 @@ public final class EnvironmentRules {
         NameRules.object(problems, kind, name);
         problems.addIf(
                 !KEY.matcher(key).matches(),
-                "\"" + key + "\" is not a valid key of a " + kind + ": letters, digits, \"-\", \"_\" and \".\".");
+                "\"" + key + "\" is not a valid " + kind + " key. Use letters, digits, \"-\", \"_\" and \".\".");
     }
 }

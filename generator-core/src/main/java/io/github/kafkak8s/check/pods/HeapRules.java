@@ -73,8 +73,8 @@ public final class HeapRules {
         } else if (podSet.isKafka() && beside < besideHeap(podSet)) {
             problems.add(
                     ".resources.memory",
-                    memory + " leaves " + beside + "Mi beside the heap of " + heap
-                            + ", too little for the JVM and for the tools that probes run. Use at least "
+                    memory + " leaves " + beside + "Mi outside the heap of " + heap
+                            + ", which is too little for the JVM and the tools that probes run. Use at least "
                             + Size.mebibytes(leastMemory(podSet, heap)) + ".");
         } else {
             return true;

@@ -56,7 +56,7 @@ public final class ImageRules {
                         .ifPresent(image -> kafka(layout.cluster(), problems.at(podSet.path() + ".image"), image));
             } else {
                 scripts(problems.at(podSet.path() + ".image"), podSet.image());
-                other(problems.at(podSet.path() + ".image"), podSet.image(), KAFKA, "Kafka and not ZooKeeper");
+                other(problems.at(podSet.path() + ".image"), podSet.image(), KAFKA, "contains Kafka, not ZooKeeper");
             }
             var additions = podSet.group().pods().additions();
             containers(problems.at(podSet.path() + ".initContainer"), additions.initContainers());
@@ -91,28 +91,32 @@ public final class ImageRules {
     private static void other(Problems problems, Image image, String product, String what) {
         problems.addIf(
                 isFound(product, image.parts().repository()),
-                "\"" + image.reference() + "\" has " + what + ". Use another image.");
+                "\"" + image.reference() + "\" " + what + ". Use another image.");
     }
 
     private static void kafka(KafkaCluster cluster, Problems problems, Image image) {
-        other(problems, image, NO_KAFKA, "no Kafka that runs on a JVM, with its scripts");
+        other(problems, image, NO_KAFKA, "does not contain a JVM-based Kafka with its scripts");
         problems.addIf(
                 image.scripts().filter(KafkaScripts.CONFLUENT::equals).isPresent()
                         && isFound(PluginRules.IMAGE, image.parts().repository()),
-                "\"" + image.reference() + "\" has Kafka where Apache's image has it. Use Image.kafka.");
+                "\"" + image.reference()
+                        + "\" has the folder layout of Apache's image, not Confluent's. Use Image.kafka.");
         problems.addIf(
                 image.scripts().isEmpty() && isFound(OTHER_LAYOUT, image.parts().repository()),
-                "\"" + image.reference()
-                        + "\" has Kafka in other folders than Apache's image. Use Image.confluentKafka for"
-                        + " Confluent's, or say where it is: scripts(new KafkaScripts(\"/opt/bitnami/kafka/bin\", \".sh\")).");
+                "\"" + image.reference() + "\" keeps Kafka in different folders than Apache's image."
+                        + " For Confluent's image, use Image.confluentKafka. Otherwise, specify the folder, e.g."
+                        + " scripts(new KafkaScripts(\"/opt/bitnami/kafka/bin\", \".sh\")).");
         // People raise one of the two. Tags of images with other names have versions of their own.
         String tagged = image.parts().repository() + ":" + image.parts().tag();
-        String another = "\"" + image.reference() + "\" has another Kafka than the version, " + cluster.version();
+        String another = "\"" + image.reference() + "\" contains a different Kafka version than the description's "
+                + cluster.version();
         boolean readsOthers = isFound(KAFKA_3_OR_4, tagged) && !isFound(ofGeneration(cluster.version()), tagged);
-        problems.addIf(readsOthers, another + ", whose files it does not understand. Change image or version.");
+        problems.addIf(
+                readsOthers,
+                another + ", and cannot read the generated configuration files. Change the image or the version.");
         problems.adviseIf(
                 isFound(KAFKA_3_OR_4, tagged) && !readsOthers && !isFound(ofLine(cluster.version()), tagged),
-                another + ": it ignores settings that it does not know. Describe its version with version(…).");
+                another + ". Kafka ignores settings that it does not know. Set version(…) to the image's version.");
     }
 
     private static boolean isFound(String pattern, String text) {
@@ -125,20 +129,21 @@ public final class ImageRules {
                         name.length() > LONGEST_NAME && ImageReference.of(name).isEmpty())
                 .findFirst();
         if (tooLong.isPresent()) {
-            problems.add("makes \"" + tooLong.get() + "\", and the name of an image has at most " + LONGEST_NAME
-                    + " characters. Use a shorter path.");
+            problems.add("results in the image name \"" + tooLong.get() + "\", which is longer than the limit of "
+                    + LONGEST_NAME + " characters. Use a shorter path.");
             return;
         }
         if (!MIRROR.matcher(mirror).matches()) {
             problems.add("\"" + mirror
-                    + "\" is not a registry with an optional path: no scheme, no capitals in the path, no final"
-                    + " slash. Use e.g. \"registry.example.com/mirror\".");
+                    + "\" must be a registry with an optional lower-case path, without a scheme or trailing slash."
+                    + " Use e.g. \"registry.example.com/mirror\".");
             return;
         }
         RegistryMirror.clashes(cluster, mirror)
-                .forEach((target, sources) ->
-                        problems.add("makes one image, " + target + ", of " + String.join(" and ", sources)
-                                + ". Describe one of them by a name of its own in the mirror."));
+                .forEach(
+                        (target, sources) -> problems.add(
+                                "maps " + String.join(" and ", sources) + " to the same image, " + target
+                                        + ". Give one of these images a different name in the mirror, and use that name in the description."));
     }
 
     private static void containers(Problems problems, List<ExtraContainer> containers) {
@@ -148,7 +153,7 @@ public final class ImageRules {
     static void scripts(Problems problems, Image image) {
         problems.addIf(
                 image.scripts().isPresent(),
-                "says where Kafka's commands are, which has no effect: this container does not run Kafka. Use Image.of,"
-                        + " without scripts.");
+                "specifies the location of Kafka's scripts, but this container does not run Kafka."
+                        + " Use Image.of, without scripts(…).");
     }
 }

@@ -18,13 +18,13 @@ public final class JvmRules {
     private static final Pattern OPTION = Pattern.compile("-[A-Za-z-][A-Za-z0-9._,:;/=+@%*-]*");
     private static final Pattern KEY = Pattern.compile("[A-Za-z0-9._][A-Za-z0-9._-]*");
     private static final String SECRET =
-            "looks like a secret, and everybody who lists processes sees the options of a JVM. Use a file of a Secret, or"
-                    + " envFromSecret.";
+            "looks like a secret, and would end up in Git. Store it in a Kubernetes Secret, and use"
+                    + " envFromSecret or mount the Secret as a file. JVM options are also visible in the process list.";
 
     private static final Pattern LOGGING_KEY = Pattern.compile("log4j2?\\.configuration(File)?");
     /** What is wrong with a logging configuration of somebody else. */
     static final String LOGGING =
-            "belongs to the generator, which writes the logging configuration. Use logLevel, logger and logFormat.";
+            "is set by the generator, which writes the logging configuration. Use logLevel, logger and logFormat.";
 
     /** Options that have their own method, with the message that names it. */
     private static final List<Map.Entry<Pattern, String>> ELSEWHERE = List.of(
@@ -37,15 +37,16 @@ public final class JvmRules {
             Map.entry(Pattern.compile("-D.*"), "is a system property. Use systemProperty."),
             Map.entry(
                     Pattern.compile("-XX:[+-](Crash|Exit)OnOutOfMemoryError"),
-                    "is about the end of a JVM without memory, and every JVM exits then. Remove it."),
+                    "controls what happens when a JVM runs out of memory, but every JVM is already set to exit."
+                            + " Remove this option."),
             Map.entry(
                     Pattern.compile(
                             "-(cp|-?class-?path|jar|m|-?module|p|-?module-path|X|-?show-?version|-?version|-?help(-extra)?|h"
                                     + "|-?dry-run|-?(list|describe|validate)-modules?|-?show-module-resolution)(=.*)?"),
-                    "replaces or ends what the image's scripts start. Remove it."),
+                    "would replace or stop the program that the image's scripts start. Remove it."),
             Map.entry(
                     Pattern.compile("-XX:(Flags|VMOptionsFile)=.*"),
-                    "reads options that no rule sees. Write them as options of their own."));
+                    "reads options from a file, where they cannot be checked. Add each option with jvmOption."));
 
     private JvmRules() {}
 
@@ -64,9 +65,9 @@ public final class JvmRules {
 
     private static void option(Problems problems, String option) {
         if (!OPTION.matcher(option).matches()) {
-            problems.add(
-                    "is not an option that the shell passes on: \"-\", then letters, digits and . _ , : ; / = + @ % *"
-                            + " - in one word. Use e.g. \"-XX:MaxDirectMemorySize=512m\".");
+            problems.add("would not pass through the shell unchanged. An option is one word that starts with \"-\""
+                    + " and contains only letters, digits and . _ , : ; / = + @ % * -. Use e.g."
+                    + " \"-XX:MaxDirectMemorySize=512m\".");
             return;
         }
         ELSEWHERE.stream()
@@ -79,17 +80,17 @@ public final class JvmRules {
 
     private static void property(Problems problems, String key, String value) {
         if (!KEY.matcher(key).matches()) {
-            problems.add("is not a valid key: letters, digits, \".\", \"-\" and \"_\" only.");
+            problems.add("is not a valid key. Use only letters, digits, \".\", \"-\" and \"_\".");
         } else if (LOGGING_KEY.matcher(key).matches()) {
             problems.add(LOGGING);
         } else if (key.startsWith("com.sun.management.jmxremote")) {
-            problems.add("opens JMX, which metrics does within the pod. Use metrics.");
+            problems.add("opens JMX. Use metrics(…) instead, which opens JMX only inside the pod.");
         } else if (Secrets.isName(key) || Secrets.isIn(value)) {
             problems.add(SECRET);
         } else if (!VALUE.matcher(value).matches()) {
-            problems.add("\"" + value
-                    + "\" has characters that the shell reads. Use letters, digits and . _ , : ; / = + @ % -"
-                    + " without white space.");
+            problems.add(
+                    "\"" + value + "\" contains characters that the shell would interpret. Use letters, digits and ."
+                            + " _ , : ; / = + @ % - without white space.");
         }
     }
 }

@@ -32,7 +32,7 @@ public final class MetadataRules {
     public static final String HOOKS = "^(helm\\.sh|argocd\\.argoproj\\.io)/hook";
 
     private static final String OWNED =
-            "is written by the generator, or has a meaning for single objects only. Use another key.";
+            "is set by the generator, or is meant only for individual objects. Use a different key.";
 
     private MetadataRules() {}
 
@@ -77,7 +77,8 @@ public final class MetadataRules {
         refuse(
                 problems,
                 HOOKS,
-                "makes a hook of the object, which Helm or Argo CD deletes and makes again with each update. Remove it.",
+                "turns the object into a hook, which Helm or Argo CD deletes and recreates on each update."
+                        + " Remove the annotation.",
                 annotations);
     }
 
@@ -91,6 +92,6 @@ public final class MetadataRules {
                 .forEach(key -> problems.addIf(
                         ofAll.containsKey(key),
                         "[" + key + "]",
-                        "is on all objects already. Say it in one of the two places."));
+                        "is already set for all objects. Remove it from one of the two places."));
     }
 }

@@ -32,7 +32,7 @@ public final class MountRules {
         for (Mount mount : additions.mounts()) {
             Problems here = problems.at(".mount[" + mount.path() + "]");
             if (PodNames.isVolume(mount.volume())) {
-                here.add("\"" + mount.volume() + "\" is mounted by the generator. Remove it.");
+                here.add("\"" + mount.volume() + "\" is already mounted by the generator. Remove this mount.");
             } else {
                 declared(here, mount, volumes);
             }
@@ -56,8 +56,8 @@ public final class MountRules {
             source(here, volume);
             here.addIf(
                     !mounted.contains(volume.name()) && !isInjected(podSet, volume),
-                    "has no effect: no container mounts it, and no annotation names it for one that is injected. Add"
-                            + " mount(…), or remove it.");
+                    "is not mounted by any container, and no annotation refers to it for an injected container."
+                            + " Add mount(…), or remove the volume.");
         }
         return names;
     }
@@ -89,7 +89,7 @@ public final class MountRules {
                     ofMount.addIf(
                             !mount.readOnly(),
                             "\"" + mount.volume()
-                                    + "\" is a volume of the generator, for reading only. Use mountReadOnly.");
+                                    + "\" is a generated volume, which this container may only read. Use mountReadOnly.");
                 } else {
                     declared(ofMount, mount, volumes);
                 }
@@ -110,7 +110,7 @@ public final class MountRules {
             String at = mount.path();
             Problems here = problems.at(".mount[" + at + "]");
             if (!StorageRules.isPath(at)) {
-                here.add("is not an absolute path without \"..\" and a final slash. Use e.g. \"/opt/plugins\".");
+                here.add("must be an absolute path without \"..\" or a trailing slash. Use e.g. \"/opt/plugins\".");
                 continue;
             }
             taken.stream()
@@ -124,9 +124,9 @@ public final class MountRules {
                     .or(() -> image.volumes().stream()
                             .filter(volume -> StorageRules.isBelow(volume, at))
                             .findFirst()
-                            .map(volume -> "is above " + volume
-                                    + ", which the image declares as a volume of its own. Use \"" + volume
-                                    + "\", or a folder beside it."))
+                            .map(volume -> "is a parent of " + volume
+                                    + ", which the image declares as a separate volume. Use \"" + volume
+                                    + "\", or a folder next to it."))
                     .ifPresent(here::add);
             others.add(at);
         }

@@ -28,7 +28,7 @@ final class NodeLabelRules {
             problems.addIf(
                     !isPossible(label, placement.nodeSelector(), placement.requiredNodes()),
                     ".onNodes[" + label + "]",
-                    "no node can be all that is asked of this label. Remove what contradicts.");
+                    "no node can meet all conditions on this label. Remove one of the conflicting conditions.");
         }
     }
 
@@ -43,10 +43,11 @@ final class NodeLabelRules {
                         placement.nodeSelector(),
                         Stream.concat(placement.requiredNodes().stream(), Stream.of(NodeLabels.in(label, node)))
                                 .toList()))
-                .forEach(node -> problems.add(
-                        ".onNodes[" + label + "]",
-                        "keeps the pods away from " + node
-                                + ", which has the disk of one (Storage.local): it would stay Pending. Remove it."));
+                .forEach(
+                        node -> problems.add(
+                                ".onNodes[" + label + "]",
+                                "excludes the node " + node
+                                        + ", which holds a pod's disk (Storage.local). That pod would stay Pending. Remove this condition."));
     }
 
     private static void each(Problems problems, List<NodeLabels> wishes) {
@@ -58,10 +59,10 @@ final class NodeLabelRules {
             nodes.values().forEach(value -> LabelRules.value(here, value));
             here.addIf(
                     compares && nodes.values().isEmpty(),
-                    nodes.operator() + " has no value to compare with. Add one, or use NodeLabels.exists.");
+                    nodes.operator() + " requires at least one value. Add a value, or use NodeLabels.exists.");
             here.addIf(
                     !compares && !nodes.values().isEmpty(),
-                    nodes.operator() + " compares with no value. Remove " + String.join(", ", nodes.values()) + ".");
+                    nodes.operator() + " does not take values. Remove " + String.join(", ", nodes.values()) + ".");
             here.addIf(wishes.indexOf(nodes) < i, "the same entry is listed twice. Remove one.");
         }
     }

@@ -35,20 +35,21 @@ public final class PlacementRules {
             here.addIf(
                     podSet.kind() != PodSet.Kind.BROKER,
                     ".preferCoordinationNodes",
-                    "is for brokers: these are the coordination's own pods. Remove it.");
+                    "applies only to brokers, not to controllers or ZooKeeper. Remove it.");
             here.addIf(
                     podSet.kind() == PodSet.Kind.BROKER
                             && podSet.layout().coordination().isEmpty(),
                     ".preferCoordinationNodes",
-                    "has no effect: this cluster generates no coordination pods. Remove it.");
+                    "has no effect, because this cluster has no dedicated controllers or ZooKeeper pods. Remove it.");
         }
     }
 
     private static void name(Problems problems, String what, Optional<String> name) {
-        name.ifPresent(given -> problems.addIf(
-                !LabelRules.isDnsSubdomain(given),
-                "\"" + given + "\" is not a valid name of a " + what
-                        + ": lower-case letters, digits, \"-\" and \".\". Leave it out for the default."));
+        name.ifPresent(
+                given -> problems.addIf(
+                        !LabelRules.isDnsSubdomain(given),
+                        "\"" + given + "\" is not a valid " + what
+                                + " name. Use lower-case letters, digits, \"-\" and \".\", or omit the name to use the default."));
     }
 
     private static void tolerations(Problems problems, List<Toleration> tolerations) {
@@ -63,8 +64,8 @@ public final class PlacementRules {
             }
             here.addIf(
                     toleration.key().isEmpty() && toleration.value().isPresent(),
-                    "a value belongs to a key. Name the key of the taint.");
-            here.addIf(taints.indexOf(taints.get(i)) < i, "the same taint is tolerated twice. Remove one of them.");
+                    "has a value but no key. Add the taint's key.");
+            here.addIf(taints.indexOf(taints.get(i)) < i, "the same taint is tolerated twice. Remove one toleration.");
             toleration.value().ifPresent(value -> LabelRules.value(here, value));
             toleration.period().ifPresent(period -> {
                 here.addIf(
@@ -72,7 +73,7 @@ public final class PlacementRules {
                         period + " is not a whole number of seconds. Use e.g. Duration.ofMinutes(20).");
                 here.addIf(
                         !toleration.effect().equals(Optional.of(Toleration.Effect.NO_EXECUTE)),
-                        "a time limit has a meaning for the effect NoExecute only. Use evictAfter alone.");
+                        "a time limit applies only to the effect NoExecute. Use evictAfter without effect(…).");
             });
         }
     }

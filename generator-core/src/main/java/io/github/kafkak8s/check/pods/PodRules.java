@@ -33,16 +33,17 @@ public final class PodRules {
         number.filter(id -> id < least || id > HIGHEST_ID)
                 .ifPresent(id -> problems.add(id
                         + (id == 0
-                                ? " is root, which Pod Security restricted refuses"
-                                : " is not a valid ID of a " + what)
-                        + ". Use one from " + least + " to " + HIGHEST_ID + "."));
+                                ? " is root, which the Pod Security level \"restricted\" rejects"
+                                : " is not a valid " + what + " ID")
+                        + ". Use an ID from " + least + " to " + HIGHEST_ID + "."));
     }
 
     private static void hostAlias(Problems problems, HostAlias alias, Set<String> addresses) {
         problems.addIf(
                 !PeerRules.isAddress(alias.ip()),
                 "is not a valid IP address. Use e.g. \"10.20.0.7\" or \"2001:db8::7\".");
-        problems.addIf(!addresses.add(alias.ip()), "is listed twice. Give it all its names at once.");
+        problems.addIf(
+                !addresses.add(alias.ip()), "is listed twice. List all host names for this address in one call.");
         problems.addIf(alias.hostnames().isEmpty(), "has no host name. Add one.");
         alias.hostnames()
                 .forEach(name -> problems.addIf(

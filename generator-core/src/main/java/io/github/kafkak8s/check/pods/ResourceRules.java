@@ -36,8 +36,8 @@ public final class ResourceRules {
                     pods.resources().cpu().compareTo(MOST_CPU) > 0,
                     ".resources.cpu",
                     pods.resources().cpu()
-                            + " cores are more than any pod of a cluster can use; a number without a unit is cores. Use at most "
-                            + MOST_CPU + ", or write thousandths, e.g. \"500m\".");
+                            + " cores are more than a pod can use. A number without a unit means cores. Use at most "
+                            + MOST_CPU + ", or write millicores, e.g. \"500m\".");
             if (HeapRules.check(here, podSet)) {
                 inMemory(problems, podSet, Heap.of(pods), pods.resources().memory());
             }
@@ -48,9 +48,8 @@ public final class ResourceRules {
             here.addIf(
                     start.toSeconds() >= 1 && isWholeSeconds(start) && start.compareTo(LEAST_START) < 0,
                     ".startupTimeout",
-                    start
-                            + " is too short for a server to start: Kubernetes would kill it again and again. Use at least"
-                            + " Duration.ofSeconds(" + LEAST_START.toSeconds() + ").");
+                    start + " is too short for a server to start, so Kubernetes would keep restarting it."
+                            + " Use at least Duration.ofSeconds(" + LEAST_START.toSeconds() + ").");
         }
         if (layout.cluster().metrics() instanceof Metrics.JmxSidecar sidecar) {
             cpu(problems.at("metrics.resources"), sidecar.resources());
@@ -70,14 +69,14 @@ public final class ResourceRules {
             }
             Problems here = problems.at(data.path() + ".sizeLimit");
             if (data.capacity().isEmpty()) {
-                here.add("is missing: medium MEMORY counts towards the memory limit of " + memory + ". Use less than "
-                        + free + "Mi.");
+                here.add("is missing. A volume with medium MEMORY counts towards the memory limit of " + memory
+                        + ". Use less than " + free + "Mi.");
             } else {
                 Size limit = data.capacity().get();
                 here.addIf(
                         limit.toMebibytes() >= free,
-                        limit + " of medium MEMORY and a heap of " + heap + " do not fit into the memory of " + memory
-                                + ". Use less than " + free + "Mi.");
+                        limit + " for a volume with medium MEMORY and a heap of " + heap
+                                + " do not fit into the memory of " + memory + ". Use less than " + free + "Mi.");
                 free -= limit.toMebibytes();
             }
         }
@@ -89,7 +88,8 @@ public final class ResourceRules {
         problems.addIf(
                 resources.memory().compareTo(LEAST_CONTAINER) < 0,
                 ".memory",
-                resources.memory() + " is too little for any program; a number without a unit is bytes. Use at least "
+                resources.memory()
+                        + " is too little for any program. A number without a unit means bytes. Use at least "
                         + LEAST_CONTAINER + ".");
     }
 
@@ -111,20 +111,20 @@ public final class ResourceRules {
                 podSet.kind() == PodSet.Kind.BROKER
                         && grace.toSeconds() >= 1
                         && grace.compareTo(StopDelay.LEAST_SHUTDOWN) < 0,
-                grace
-                        + " is too short for a broker to hand over its partitions; it would recover its logs at each start. Use"
-                        + " at least Duration.ofSeconds(" + StopDelay.LEAST_SHUTDOWN.toSeconds() + ").");
+                grace + " is too short for a broker to hand over its partitions."
+                        + " The broker would have to recover its logs at each start. Use at least Duration.ofSeconds("
+                        + StopDelay.LEAST_SHUTDOWN.toSeconds() + ").");
         problems.addIf(
                 !delay.isZero() && grace.toSeconds() >= 1 && grace.compareTo(least) < 0,
-                grace + " is too short: for " + delay.toSeconds()
-                        + " seconds of it the pod stays for brokers that stop at the same time. Use at least "
-                        + "Duration.ofSeconds(" + least.toSeconds() + ").");
+                grace + " is too short. The pod spends the first " + delay.toSeconds()
+                        + " seconds waiting for brokers that stop at the same time. Use at least Duration.ofSeconds("
+                        + least.toSeconds() + ").");
     }
 
     private static void time(Problems problems, Duration time) {
         problems.addIf(
                 time.toSeconds() < 1 || !isWholeSeconds(time) || time.compareTo(LONGEST) > 0,
-                time + " is not a number of whole seconds from 1 to a week. Use e.g. Duration.ofMinutes(2).");
+                time + " must be a whole number of seconds, from 1 second to 1 week. Use e.g. Duration.ofMinutes(2).");
     }
 
     static boolean isWholeSeconds(Duration time) {

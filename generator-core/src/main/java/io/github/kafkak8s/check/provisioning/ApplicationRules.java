@@ -35,8 +35,8 @@ public final class ApplicationRules {
 
     /** The problem of an application or a companion if all listeners have inherited logins. */
     public static final String WITHOUT_TLS =
-            "would send its password without TLS, as clients of the installation before do. Describe it when there is"
-                    + " another listener: the steps to TLS bring one.";
+            "would send its password without TLS, like the clients of the previous installation."
+                    + " Add it after the cluster has another listener, which you get when you turn on TLS.";
 
     private ApplicationRules() {}
 
@@ -51,16 +51,20 @@ public final class ApplicationRules {
             Application application = login.application();
             Problems here = problems.at(login.path());
             boolean isNew = names.add(application.name());
-            here.addIf(!isNew, "has the name of another one, \"" + application.name() + "\". Give each its own.");
+            here.addIf(
+                    !isNew,
+                    "the name \"" + application.name()
+                            + "\" is already used by another application. Give each application a unique name.");
             here.addIf(
                     isNew && !secrets.add(login.secret()),
                     ".secret",
                     "\"" + login.secret()
-                            + "\" is also that of another application, or of the cluster itself. Give each its own.");
+                            + "\" is already used by another application or by the cluster. Give each application its own Secret.");
             here.addIf(
                     isNew && login.user().filter(user -> !users.add(user)).isPresent(),
                     ".subject",
-                    "is the user of another application, or of the cluster itself. Give each its own.");
+                    "is already the user of another application or of the cluster."
+                            + " Give each application its own subject.");
             name(layout, here, login);
             listener(layout, here, login);
             credentials(layout, here, login);
@@ -74,13 +78,13 @@ public final class ApplicationRules {
                         !Cron.isSchedule(schedule),
                         "provisioning.verification",
                         "\"" + schedule
-                                + "\" is not a schedule of cron: minute, hour, day, month, day of the week. Use e.g."
+                                + "\" is not a valid cron schedule. Write minute, hour, day, month and day of the week, e.g."
                                 + " \"0 6 * * *\"."));
         provisioning.testTopic().ifPresent(topic -> testTopic(provisioning, problems, topic));
         problems.addIf(
                 provisioning.verification().isPresent() && !layout.makesTopics(),
                 "provisioning.verification",
-                "has nothing to compare. Add topics or applications, or remove it.");
+                "has nothing to verify. Add topics or applications, or remove it.");
     }
 
     private static void testTopic(Provisioning provisioning, Problems problems, String name) {
@@ -91,28 +95,29 @@ public final class ApplicationRules {
                         .anyMatch(use -> application.uses(use).contains(name)))
                 .findFirst()
                 .ifPresent(application -> here.add("\"" + name + "\" is used by applications[" + application.name()
-                        + "], which would get what test clients write. Give them a topic of their own."));
+                        + "], which would receive the test records. Give the test clients their own topic."));
         here.addIf(
                 provisioning.topics().stream()
                         .filter(topic -> topic.name().equals(name))
                         .anyMatch(topic -> topic.config()
                                 .getOrDefault("cleanup.policy", "")
                                 .contains("compact")),
-                "\"" + name + "\" is compacted, and takes no records without a key, as test clients write them. Use"
-                        + " CleanupPolicy.DELETE.");
+                "\"" + name + "\" is compacted, so it rejects the test clients' records, which have no key."
+                        + " Use CleanupPolicy.DELETE.");
     }
 
     private static void name(Layout layout, Problems problems, Login login) {
         String name = login.application().name();
         problems.addIf(
                 !NAME.matcher(name).matches(),
-                "is not a valid name: at most 63 lower-case letters, digits and \"-\", first a letter, last no \"-\". Use e.g."
-                        + " \"billing\".");
+                "is not a valid name. Use at most 63 lower-case letters, digits and \"-\", starting with a"
+                        + " letter and not ending with \"-\", e.g. \"billing\".");
         problems.addIf(
                 login.user()
                         .filter(layout.cluster().security().superUsers()::contains)
                         .isPresent(),
-                "is also one of security.superUsers, whom no ACL limits. Use another name, or remove it there.");
+                "is also listed in security.superUsers, so ACLs would not restrict it."
+                        + " Use a different name, or remove it from superUsers.");
     }
 
     private static void listener(Layout layout, Problems problems, Login login) {
@@ -126,25 +131,27 @@ public final class ApplicationRules {
                         .listener()
                         .filter(name -> !name.equals(login.listener().name()))
                         .isPresent(),
-                "\"" + login.application().listener().orElse("") + "\" is no listener of the cluster. Use one of "
+                "\"" + login.application().listener().orElse("") + "\" is not a listener of this cluster. Use one of "
                         + names + ".");
         here.addIf(login.isInherited(), WITHOUT_TLS);
         here.addIf(
                 login.listener().tokens().isPresent()
                         && (login.isCompanion() || login.key().equals(Login.TEST_CLIENTS)),
-                "accepts only tokens, and these clients have a password. Add Listener.scram(\"internal\", 9095).");
+                "accepts only tokens, but these clients log in with a password."
+                        + " Add Listener.scram(\"internal\", 9095).");
         here.addIf(
                 login.listener().isOutside(),
-                "sends clients to addresses outside, and the application runs inside. "
+                "advertises addresses outside Kubernetes, but the application runs inside. "
                         + (names.isEmpty() ? "Add Listener.scram(\"client\", 9092)." : "Use one of " + names + "."));
         here.addIf(
                 login.user().isEmpty()
                         && layout.hasAcls()
                         && layout.cluster().security().step().isEmpty(),
-                "has no login, and without one, ACLs allow nothing. Use one with TLS.");
+                "does not authenticate clients, so the ACLs would deny every request. Use a listener with TLS.");
         problems.addIf(
                 login.user().isPresent() && !layout.hasAcls(),
-                "gets ACLs, and the cluster has none: everybody may do everything. Remove security.acls(false), or the "
+                "needs ACLs, but they are turned off, so every client has full access."
+                        + " Remove security.acls(false), or remove the "
                         + (login.isCompanion() ? "companion." : "application."));
     }
 
@@ -156,37 +163,38 @@ public final class ApplicationRules {
             NameRules.object(here, "Secret", secret);
             here.addIf(
                     login.listener().isEncrypted() && !login.isWithPassword(),
-                    "has no effect: the listener " + login.listener().name() + " wants " + credentials(login)
-                            + ". Remove it.");
+                    "has no effect, because the listener " + login.listener().name() + " authenticates clients with "
+                            + credentials(login) + ". Remove it.");
             here.addIf(
                     Stream.concat(
                                     layout.logins().stream().map(Login::secret),
                                     TlsSecret.of(layout).stream().map(TlsSecret::name))
                             .anyMatch(secret::equals),
-                    "is a Secret that the cluster or an application has already. Name one that only holds this password.");
+                    "refers to a Secret that the cluster or an application already uses."
+                            + " Use a separate Secret that contains only this password.");
         });
         application.subject().ifPresent(subject -> SecurityRules.subject(problems.at(".subject"), subject));
         boolean certified = login.listener().protocol() == SecurityProtocol.SSL;
         problems.addIf(
                 application.subject().isPresent() && login.listener().protocol() == SecurityProtocol.SASL_SSL,
                 ".subject",
-                "has no effect: the listener " + login.listener().name() + " wants " + credentials(login)
-                        + ". Remove it.");
+                "has no effect, because the listener " + login.listener().name() + " authenticates clients with "
+                        + credentials(login) + ". Remove it.");
         problems.addIf(
                 certified && application.subject().isEmpty() && login.issuer().isEmpty(),
                 ".subject",
-                "is missing: nobody makes a certificate for the listener "
-                        + login.listener().name() + ", and ACLs name its subject. Add "
+                "is missing. No client certificate is generated for the listener "
+                        + login.listener().name() + ", so the ACLs need the subject of your certificate. Add "
                         + (login.path().startsWith("applications")
                                 ? "subject(\"CN=" + application.name() + "\")."
-                                : "Listener.scram for it."));
+                                : "a Listener.scram for this client."));
     }
 
     private static String credentials(Login login) {
         if (login.listener().tokens().isPresent()) {
             return "tokens";
         }
-        return login.isWithPassword() ? "user and password" : "certificates";
+        return login.isWithPassword() ? "passwords" : "certificates";
     }
 
     private static void uses(Provisioning provisioning, Problems problems, Application application) {
@@ -198,21 +206,21 @@ public final class ApplicationRules {
                 boolean isOther = use == Use.GROUPS || use == Use.TRANSACTIONAL_IDS;
                 here.addIf(
                         !(isOther ? OTHER : TOPIC).matcher(name).matches(),
-                        "\"" + name + "\" is neither a name nor a prefix: "
+                        "\"" + name + "\" is not a valid name or prefix. Use "
                                 + (isOther
-                                        ? "characters of ASCII without \",\""
+                                        ? "ASCII characters other than \",\""
                                         : "letters, digits, \".\", \"_\" and \"-\", and \"*\" at the end of a prefix")
                                 + ".");
                 here.addIf(
                         name.equals("*") && !SHARED.contains(use),
-                        "\"*\" are those of all others, too. Use a prefix of its own, such as \"" + application.name()
-                                + "-*\".");
+                        "\"*\" also matches the names that other applications use."
+                                + " Use a prefix for this application, such as \"" + application.name() + "-*\".");
             }
         }
         needed(provisioning, application)
                 .forEach((topic, use) ->
                         problems.addIf(!described(provisioning).contains(topic), "." + use, missing(topic)));
-        problems.addIf(!any, "uses nothing. Add consumes or produces, or remove it.");
+        problems.addIf(!any, "does not use any topic. Add consumes(…) or produces(…), or remove the application.");
     }
 
     /** The topics that must be described: by name, and made by no application itself. With how they are used. */
@@ -242,7 +250,7 @@ public final class ApplicationRules {
     }
 
     private static String missing(String topic) {
-        return "\"" + topic + "\" is no described topic. Add Topic.named(\"" + topic
+        return "\"" + topic + "\" is not a topic in the description. Add Topic.named(\"" + topic
                 + "\") to topics, or correct the name.";
     }
 }

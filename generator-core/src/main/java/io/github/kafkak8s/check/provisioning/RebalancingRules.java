@@ -24,7 +24,7 @@ public final class RebalancingRules {
                         bytes.compareTo(LEAST) < 0,
                         "provisioning.rebalancing",
                         bytes + " per second is less than " + LEAST
-                                + ", and clients write faster than that. Use e.g. 50Mi."));
+                                + ", so producers would write faster than replicas move. Use e.g. 50Mi."));
         int leaving = 0;
         for (PodSet podSet : layout.allBrokers()) {
             Brokers brokers = (Brokers) podSet.group();
@@ -43,12 +43,15 @@ public final class RebalancingRules {
         int most = brokers.count() - (podSet.pool().isPresent() ? 0 : 1);
         here.addIf(
                 brokers.leaving() < 0 || brokers.leaving() > most,
-                brokers.leaving() + " is not from 0 to " + most + ", of " + brokers.count() + " brokers.");
+                brokers.leaving() + " must be from 0 to " + most + ", because there are " + brokers.count()
+                        + " brokers.");
         here.addIf(
-                podSet.isQuorum(), "these brokers are the controllers, too, whose number is fixed. Remove leaving(…).");
+                podSet.isQuorum(),
+                "these brokers are also controllers (combined mode), so their number is fixed. Remove leaving(…).");
         here.addIf(
                 layout.cluster().provisioning().rebalancing().isEmpty(),
-                "nothing moves the replicas. Add provisioning(p -> p.rebalancing(Size.mebibytes(50))).");
+                "requires rebalancing to move the replicas to other brokers."
+                        + " Add provisioning(p -> p.rebalancing(Size.mebibytes(50))).");
     }
 
     private static void replication(Layout layout, Problems problems, int staying) {
@@ -64,8 +67,8 @@ public final class RebalancingRules {
         problems.addIf(
                 staying > 0 && !needing.isEmpty(),
                 "brokers.leaving",
-                staying + (staying == 1 ? " broker stays" : " brokers stay") + ", fewer than "
-                        + String.join(", ", needing) + " need. Keep " + most
-                        + " brokers, or reduce the replication of all topics first.");
+                staying + (staying == 1 ? " broker would remain" : " brokers would remain") + ", which is too few for "
+                        + String.join(", ", needing) + ". Keep " + most
+                        + " brokers, or first reduce the replication factor of all topics.");
     }
 }

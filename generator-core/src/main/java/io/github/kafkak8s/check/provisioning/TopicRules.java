@@ -46,16 +46,19 @@ public final class TopicRules {
             here.addIf(topic.name().equals(other), "is listed twice. Remove one.");
             here.addIf(
                     other != null && !topic.name().equals(other),
-                    "differs from \"" + other + "\" in \".\" and \"_\" only, which Kafka refuses. Use another name.");
+                    "differs from \"" + other
+                            + "\" only in \".\" and \"_\", so Kafka would reject it. Use a different name.");
             here.addIf(
                     topic.isDeleted() && !topic.equals(Topic.named(topic.name()).deleted()),
-                    "is deleted, and has settings as well. Remove deleted() if it must exist, or the settings.");
+                    "is marked as deleted, but also has settings. To keep the topic, remove deleted()."
+                            + " To delete it, remove the settings.");
             here.addIf(
                     topic.isDeleted()
                             && "false"
                                     .equals(EffectiveConfig.settings(layout.brokers())
                                             .get("delete.topic.enable")),
-                    "cannot be deleted: the brokers have topicDeletion(false). Remove one of them.");
+                    "cannot be deleted, because the brokers have topicDeletion(false)."
+                            + " Remove either deleted() or topicDeletion(false).");
             if (!topic.isDeleted()) {
                 size(layout, here, topic);
                 share(layout, here, topic);
@@ -68,13 +71,13 @@ public final class TopicRules {
         problems.addIf(
                 shares > 100,
                 "topics",
-                "take " + shares
-                        + " % of each disk together (diskShare). Give them at most 100 %, and leave room for others.");
+                "their diskShare values add up to " + shares
+                        + " % of each disk. Stay within 100 %, and leave room for other topics.");
         int excess = layout.cluster().name().length() - LONGEST_CLUSTER;
         problems.addIf(
                 layout.isProvisioned() && excess > 0,
                 "name",
-                "is too long for a cluster with topics or applications, whose Jobs have names made of it: at most "
+                "is too long. With topics or applications, it becomes part of Job names and may have at most "
                         + LONGEST_CLUSTER + " characters. Shorten it by " + excess + ".");
         int size =
                 TopicFiles.of(layout).values().stream().mapToInt(String::length).sum();
@@ -82,7 +85,7 @@ public final class TopicRules {
                 size > MOST_TEXT,
                 "topics",
                 "have " + size
-                        + " characters of settings, and a ConfigMap holds 1 MiB. Set defaults on the brokers instead.");
+                        + " characters of settings, but a ConfigMap holds at most 1 MiB. Set defaults on the brokers instead.");
     }
 
     private static void name(Problems problems, String name) {
@@ -90,7 +93,9 @@ public final class TopicRules {
                 !VALID.matcher(name).matches(),
                 "is not a valid name: at most 249 letters, digits, \".\", \"_\" and \"-\", and not two \".\" at the beginning. Use e.g."
                         + " \"orders\".");
-        problems.addIf(name.startsWith("__"), "begins with \"__\", as Kafka's own topics do. Use another name.");
+        problems.addIf(
+                name.startsWith("__"),
+                "begins with \"__\", which is reserved for Kafka's internal topics. Use a different name.");
     }
 
     private static void size(Layout layout, Problems problems, Topic topic) {
@@ -99,7 +104,8 @@ public final class TopicRules {
         problems.addIf(
                 partitions < 1 || partitions > most,
                 ".partitions",
-                partitions + " is not from 1 to " + most + ", the most that Kafka makes at once. Use e.g. 12.");
+                partitions + " must be from 1 to " + most
+                        + ", the most partitions that Kafka can create at once. Use e.g. 12.");
         int copies = topic.replicationFactor().orElse(1);
         problems.addIf(copies < 1, ".replicationFactor", copies + " is less than 1. Use at least 1.");
         problems.addIf(
@@ -116,20 +122,21 @@ public final class TopicRules {
         int share = topic.diskShare().get();
         Problems here = problems.at(".diskShare");
         here.addIf(
-                share < 1 || share > MOST_SHARE, share + " is not from 1 to " + MOST_SHARE + " percent. Use e.g. 20.");
+                share < 1 || share > MOST_SHARE, share + " must be from 1 to " + MOST_SHARE + " percent. Use e.g. 20.");
         here.addIf(
                 topic.partitions().isEmpty(),
-                "is divided among the partitions, and the topic does not say how many it has. Add partitions.");
+                "is divided among the partitions, but their number is not set. Add partitions(…).");
         here.addIf(
                 topic.config().containsKey(TopicFiles.SHARED),
-                "and retentionPerPartition both set " + TopicFiles.SHARED + ". Remove one of them.");
+                "conflicts with retentionPerPartition, because both set " + TopicFiles.SHARED
+                        + ". Remove one of the two.");
         here.addIf(
                 TopicFiles.leastDisk(layout).isEmpty(),
-                "is a share of disks without a size. Use retentionPerPartition.");
+                "cannot be calculated, because the size of the disks is unknown. Use retentionPerPartition.");
         here.adviseIf(
                 "true".equals(topic.config().get("remote.storage.enable")),
-                "deletes records from remote storage, too, when the topic has more than its share. To limit only what is on the disks,"
-                        + " set local.retention.bytes instead.");
+                "also deletes records from remote storage when the topic exceeds its share."
+                        + " To limit only local disk usage, set local.retention.bytes instead.");
     }
 
     private static void setting(Layout layout, Problems problems, String key, String value) {
@@ -139,10 +146,10 @@ public final class TopicRules {
         if (known.isEmpty()) {
             here.add(
                     TopicKeys.isOfTools(key)
-                            ? "belongs to tools that move replicas. Remove it."
-                            : "is not a key of topics in Kafka " + version + "."
+                            ? "is managed by the tools that move replicas. Remove it."
+                            : "is not a topic setting in Kafka " + version + "."
                                     + TopicKeys.inOwnUnit(key, value, version)
-                                            .map(setting -> " Write " + setting + ".")
+                                            .map(setting -> " Use " + setting + ".")
                                             .or(() -> TopicKeys.nearest(key, version)
                                                     .map(nearest -> " Did you mean " + nearest + "?"))
                                             .orElse(" Remove it."));
@@ -162,19 +169,18 @@ public final class TopicRules {
         String retention = topic.config().getOrDefault("retention.ms", "");
         problems.addIf(
                 retention.isEmpty(),
-                "does not say how long it keeps records, and this cluster has a limit, " + most
-                        + " ms. Add retention.");
+                "has no retention, but this cluster limits retention to " + most + " ms. Add retention(…).");
         problems.addIf(
                 retention.matches("[+-]?[0-9]+")
                         && (new BigDecimal(retention).signum() < 0
                                 || new BigDecimal(retention).compareTo(BigDecimal.valueOf(most)) > 0),
                 ".config[retention.ms]",
-                retention + " exceeds the limit of this cluster, " + most + ". Use less.");
+                retention + " exceeds this cluster's limit of " + most + ". Use a smaller value.");
     }
 
     private static void exceeds(Problems problems, int number, Optional<Integer> limit) {
         limit.filter(most -> number > most)
-                .ifPresent(
-                        most -> problems.add(number + " exceeds the limit of this cluster, " + most + ". Use less."));
+                .ifPresent(most ->
+                        problems.add(number + " exceeds this cluster's limit of " + most + ". Use a smaller value."));
     }
 }

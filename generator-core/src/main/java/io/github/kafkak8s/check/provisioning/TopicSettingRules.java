@@ -70,7 +70,7 @@ final class TopicSettingRules {
         problems.addIf(
                 retention.matches("[+]?0*[1-9][0-9]{0,2}"),
                 path(RETENTION),
-                retention + " deletes every record after less than a second: the unit is milliseconds. Use e.g."
+                retention + " deletes every record after less than a second, because the unit is milliseconds. Use e.g."
                         + " retention(Duration.ofDays(" + retention + ")).");
     }
 
@@ -86,10 +86,10 @@ final class TopicSettingRules {
         problems.addIf(
                 topic.diskShare().isPresent(),
                 ".diskShare",
-                "has no effect: "
+                "has no effect, because "
                         + (isCompacted
-                                ? "compaction alone keeps every key for ever"
-                                : "without a cleanup policy, Kafka keeps all records")
+                                ? "compaction alone keeps every key forever"
+                                : "Kafka keeps all records of a topic without a cleanup policy")
                         + ". Use " + use + ", or remove it.");
         layout.cluster()
                 .provisioning()
@@ -98,7 +98,8 @@ final class TopicSettingRules {
                 .ifPresent(most -> problems.add(
                         ".cleanupPolicy",
                         "keeps " + (isCompacted ? "the newest record of each key" : "all records")
-                                + " for ever, and this cluster has a limit, " + most.toMillis() + " ms. Use " + use
+                                + " forever, but this cluster limits retention to " + most.toMillis() + " ms. Use "
+                                + use
                                 + "."));
     }
 
@@ -107,11 +108,13 @@ final class TopicSettingRules {
         problems.addIf(
                 isTiered && !TieredStorage.isOn(settings),
                 path(TIERED),
-                "needs remote.log.storage.system.enable=true of the brokers, or Kafka refuses the topic. Set it, or remove this.");
+                "requires the broker setting remote.log.storage.system.enable=true."
+                        + " Otherwise, Kafka rejects the topic. Add the broker setting, or remove this topic setting.");
         problems.addIf(
                 isTiered && settings.getOrDefault(RetentionTime.POLICY, "").contains("compact"),
                 path(TIERED),
-                "is not for compacted topics: Kafka refuses them. Use CleanupPolicy.DELETE, or remove this.");
+                "does not work with compaction, so Kafka would reject the topic."
+                        + " Use CleanupPolicy.DELETE, or remove this setting.");
         if (isTiered && TieredStorage.isOn(settings)) {
             onDisks("local.retention.bytes", TopicFiles.SHARED, TieredStorageRules.bytes(keys, settings));
             onDisks("local.retention.ms", RETENTION, TieredStorageRules.millis(keys, settings));
@@ -128,10 +131,10 @@ final class TopicSettingRules {
                 && TieredStorageRules.isMore(kept.get(), most.get())) {
             problems.add(
                     path(isOwn ? key : ofAll),
-                    "brokers would keep more on their disks, " + key + "="
-                            + kept.get().toPlainString() + ", than Kafka keeps at all, " + ofAll + "="
-                            + most.get().toPlainString() + ", and Kafka refuses the topic. Set " + key
-                            + " of the topic to at most " + most.get().toPlainString() + ".");
+                    "the local retention (" + key + "="
+                            + kept.get().toPlainString() + ") exceeds the total retention (" + ofAll + "="
+                            + most.get().toPlainString() + "), so Kafka would reject the topic. Set the topic's " + key
+                            + " to at most " + most.get().toPlainString() + ".");
         }
     }
 
@@ -146,14 +149,16 @@ final class TopicSettingRules {
             problems.addIf(
                     isTooMany && copies > 0,
                     path(MINIMUM),
-                    minimum + " leaves no copy to lose of " + copies + ": one lost broker stops all writes. Use less.");
+                    minimum + " must be less than the replication factor, which is " + copies
+                            + ". Otherwise, producers with acks=all cannot write while one broker is down. Use a smaller value.");
         } else {
             problems.addIf(
                     isTooMany && copies > 1 && topic.replicationFactor().isPresent(),
                     ".replicationFactor",
-                    copies + " copies leave none to lose: min.insync.replicas of the brokers is " + minimum
-                            + ", so one lost broker stops all writes. Add minInsyncReplicas(" + (copies - 1)
-                            + "), or use more copies.");
+                    copies + " must be more than the brokers' min.insync.replicas, which is " + minimum
+                            + ". Otherwise, producers with acks=all cannot write while one broker is down. Add minInsyncReplicas("
+                            + (copies - 1)
+                            + "), or raise the replication factor.");
         }
     }
 
@@ -162,17 +167,18 @@ final class TopicSettingRules {
         Optional<BigDecimal> segment = keys.number(settings, "log.segment.bytes");
         TopicFiles.leastDisk(layout)
                 .filter(disk -> kept.matches("[0-9]{1,18}") && segment.isPresent() && !settings.containsKey(TIERED))
-                .ifPresent(disk -> problems.addIf(
-                        new BigDecimal(kept).add(segment.get()).compareTo(BigDecimal.valueOf(disk.bytes())) > 0,
-                        path(TopicFiles.SHARED),
-                        kept + " and a segment of " + segment.get().toPlainString()
-                                + " bytes are more than a disk holds, " + disk
-                                + ": it is full before Kafka deletes anything. Use less, or diskShare."));
+                .ifPresent(
+                        disk -> problems.addIf(
+                                new BigDecimal(kept).add(segment.get()).compareTo(BigDecimal.valueOf(disk.bytes())) > 0,
+                                path(TopicFiles.SHARED),
+                                kept + " plus one segment of " + segment.get().toPlainString()
+                                        + " bytes exceeds the disk size of " + disk
+                                        + ". The disk would fill up before Kafka deletes any records. Use a smaller value, or use diskShare."));
         problems.addIf(
                 topic.diskShare().isPresent() && TopicFiles.isLargerThanShare(layout, topic),
                 path(TopicFiles.SEGMENT),
                 topic.config().get(TopicFiles.SEGMENT)
-                        + " is more than the share of each partition (diskShare), and Kafka deletes whole segments. Use less, or"
-                        + " remove it.");
+                        + " exceeds each partition's share of the disk (diskShare), and Kafka deletes only whole"
+                        + " segments. Use a smaller value, or remove this setting.");
     }
 }

@@ -47,19 +47,22 @@ public final class CapacityRules {
                 }
                 Problems here = problems.at(data.path());
                 BigDecimal disk = BigDecimal.valueOf(capacity.get().bytes());
-                String partition = capacity.get() + " is less than one partition may take, " + key + "="
+                String partition = capacity.get() + " is less than a single partition may use (" + key + "="
                         + kept.get().toPlainString();
                 boolean isFull = kept.get().compareTo(disk) > 0;
                 here.addIf(
                         isFull,
-                        partition + ": the disk is full before Kafka deletes anything. Use a larger volume, or " + key
+                        partition
+                                + "). The disk would fill up before Kafka deletes any records. Use a larger volume, or set "
+                                + key
                                 + "="
                                 + disk.divideToIntegralValue(BigDecimal.valueOf(2))
                                         .toPlainString() + ".");
                 here.adviseIf(
                         !isFull && kept.get().add(segment).compareTo(disk) > 0,
-                        partition + " and a segment, " + SEGMENT + "=" + segment.toPlainString()
-                                + ": the disk can be full before Kafka deletes anything. Use a larger volume, or less of one of them.");
+                        partition + " plus one segment, " + SEGMENT + "=" + segment.toPlainString()
+                                + "). The disk can fill up before Kafka deletes any records."
+                                + " Use a larger volume, or lower one of the two settings.");
             }
         }
     }

@@ -52,31 +52,32 @@ public final class ClaimRules {
                     String other = existing.putIfAbsent(claim.claimName(), data.path());
                     here.addIf(
                             other != null,
-                            "the claim \"" + claim.claimName() + "\" is also " + other
-                                    + ". Give each volume a claim of its own.");
+                            "the volume claim \"" + claim.claimName() + "\" is already used by " + other
+                                    + ". Give each volume its own claim.");
                 }
             }
             problems.addIf(
                     volumes.stream().map(DataVolume::name).distinct().count() < volumes.size(),
                     podSet.path() + ".storage",
-                    "has two volumes of one name. Give each claim another one with named(…).");
+                    "has two volumes with the same name. Give each volume claim a unique name with named(…).");
             ClaimRetention retention = podSet.group().pods().claimRetention();
             if (!retention.equals(ClaimRetention.KEPT)) {
                 Problems here = problems.at(podSet.path() + ".claimRetention");
                 here.addIf(
                         volumes.stream().noneMatch(DataVolume::isClaimed),
-                        "has no effect: the pods have no claims of a StatefulSet. Remove it.");
+                        "has no effect, because the StatefulSet has no volume claim templates. Remove it.");
                 here.addIf(
                         volumes.stream().anyMatch(DataVolume::isStatic),
-                        "deletes claims of volumes on nodes: the records stay, but no pod gets them before somebody releases"
-                                + " each volume by hand. Remove it.");
+                        "would delete the claims of node-local volumes."
+                                + " The records would remain, but pods could not use them until you release each volume"
+                                + " manually. Remove this option.");
             }
             for (PodVolume volume : podSet.group().pods().additions().volumes()) {
                 if (volume instanceof PodVolume.OfClaim of && existing.containsKey(of.claim())) {
                     problems.add(
                             podSet.path() + ".volume[" + of.name() + "]",
-                            "the claim \"" + of.claim() + "\" is also " + existing.get(of.claim())
-                                    + ". Mount the generator's own volume for reading, or use another claim.");
+                            "the volume claim \"" + of.claim() + "\" is already used by " + existing.get(of.claim())
+                                    + ". Mount the generated volume read-only, or use a different claim.");
                 }
             }
         }
@@ -89,19 +90,20 @@ public final class ClaimRules {
                     (PodNames.isVolume(name) && !name.matches("data(-[0-9]+)?"))
                             || podSet.group().pods().additions().volumes().stream()
                                     .anyMatch(volume -> volume.name().equals(name)),
-                    "\"" + name
-                            + "\" is the name of another volume of the pods. A claim of that name cannot be taken over.");
+                    "\"" + name + "\" is already the name of another volume in these pods."
+                            + " You cannot take over a volume claim with this name.");
         }
         problems.addIf(
                 data.name().equals(DataVolume.METADATA),
-                "has no effect: the volume of the metadata log is always " + DataVolume.METADATA + ". Remove it.");
+                "has no effect, because the metadata log's volume is always named " + DataVolume.METADATA
+                        + ". Remove it.");
     }
 
     /** Of a volume that holds a log. */
     static void size(Problems problems, Size size) {
         problems.addIf(
                 size.compareTo(LEAST) < 0,
-                size + " is too little for any log; a number without a unit is bytes. Use at least " + LEAST
+                size + " is too small for any log. A number without a unit means bytes. Use at least " + LEAST
                         + ", e.g. \"250Gi\".");
     }
 
@@ -122,8 +124,8 @@ public final class ClaimRules {
                     problems.addIf(
                             ordinal == 0 && isNamed && other != null && !other.startsWith(podSet.path() + "."),
                             data.path(),
-                            "makes the claim \"" + claim + "\", as " + other
-                                    + " does, and both would write to one volume. Give one another name.");
+                            "creates the same volume claim \"" + claim + "\" as " + other
+                                    + ", so both would write to one volume. Rename one of the two.");
                 }
             }
         }
@@ -136,8 +138,9 @@ public final class ClaimRules {
                 .ifPresent(name -> problems.addIf(
                         !LabelRules.isDnsSubdomain(name),
                         ".storageClass",
-                        "\"" + name + "\" is not a valid name of a StorageClass: lower-case letters, digits, \"-\" and"
-                                + " \".\". Leave it out for the default class."));
+                        "\"" + name
+                                + "\" is not a valid StorageClass name. Use lower-case letters, digits, \"-\" and \".\", or"
+                                + " omit the name to use the default class."));
     }
 
     private static void selector(KafkaCluster cluster, Problems problems, Claim claim) {
@@ -148,15 +151,16 @@ public final class ClaimRules {
         problems.addIf(
                 claim.storageClass().isEmpty(),
                 ".selector",
-                "no volume is ever provisioned for a claim with a selector, also by the default class. Use"
-                        + " withoutStorageClass(), or name the class of the volumes that exist.");
+                "the default StorageClass does not provision volumes for a claim with a selector."
+                        + " Use withoutStorageClass(), or specify the class of the existing volumes.");
         generated(cluster, claim)
                 .filter(one -> !one.provisioner().equals(NO_PROVISIONER))
                 .ifPresent(one -> problems.add(
                         ".selector",
-                        "no volume is ever provisioned for a claim with a selector, also by " + one.provisioner()
-                                + " of the class \"" + one.name()
-                                + "\". Remove the selector, or use withoutStorageClass()."));
+                        "the provisioner " + one.provisioner()
+                                + " of the StorageClass \"" + one.name()
+                                + "\" does not create volumes for a claim with a selector."
+                                + " Remove the selector, or use withoutStorageClass()."));
     }
 
     private static void metadata(Problems problems, Claim claim) {
@@ -165,7 +169,7 @@ public final class ClaimRules {
             problems.addIf(
                     key.startsWith("app.kubernetes.io/"),
                     ".label[" + key + "]",
-                    "labels of app.kubernetes.io are written by the generator. Use a prefix of your own.");
+                    "the prefix app.kubernetes.io is reserved for the generator. Use a different prefix.");
             tools(problems.at(".label[" + key + "]"), key);
         });
         LabelRules.annotations(problems.at(".annotation"), claim.annotations());
@@ -174,7 +178,8 @@ public final class ClaimRules {
             tools(here, key);
             here.addIf(
                     key.equals("volume.beta.kubernetes.io/storage-class"),
-                    "is what storageClassName replaced, and wins over it. Use storageClass(\"" + value + "\").");
+                    "is the deprecated form of storageClassName, and would override that field. Use storageClass(\""
+                            + value + "\").");
         });
     }
 
@@ -183,26 +188,26 @@ public final class ClaimRules {
                 key.startsWith("helm.sh/")
                         || key.startsWith("meta.helm.sh/")
                         || key.startsWith("argocd.argoproj.io/hook"),
-                "belongs to Helm or Argo CD. Use a prefix of your own.");
+                "is reserved for Helm or Argo CD. Use a different prefix.");
     }
 
     private static void growth(KafkaCluster cluster, Problems problems, Claim claim, Size original) {
         Problems here = problems.at(".grownFrom");
         here.addIf(
                 claim.size().compareTo(original) <= 0,
-                claim.size() + " is no more than the original " + original
-                        + ", and claims can only grow. Use a larger size, or leave grownFrom out.");
+                claim.size() + " is not larger than the original " + original
+                        + ", and volume claims can only grow. Use a larger size, or remove grownFrom(…).");
         here.addIf(
                 claim.made() == Claim.Made.BY_STATEFUL_SET,
-                "has no effect on claims that the StatefulSet makes. Use asManifests().");
+                "has no effect on volume claims that the StatefulSet creates. Use asManifests().");
         here.addIf(
                 claim.storageClass().filter(String::isEmpty).isPresent(),
-                "claims without a StorageClass cannot grow: only a class allows it. Leave it out.");
+                "volume claims without a StorageClass cannot grow. Remove grownFrom(…).");
         generated(cluster, claim)
                 .ifPresent(one -> here.addIf(
                         !one.expansion(),
-                        "the class \"" + one.name()
-                                + "\" is generated with expansion(false), so no claim can grow. Use expansion(true)."));
+                        "the StorageClass \"" + one.name()
+                                + "\" has expansion(false), so its volume claims cannot grow. Use expansion(true)."));
     }
 
     private static Optional<StorageClass> generated(KafkaCluster cluster, Claim claim) {
@@ -212,10 +217,10 @@ public final class ClaimRules {
     }
 
     private static void existing(Problems problems, int pods, String name) {
-        NameRules.object(problems, "claim", name);
+        NameRules.object(problems, "PersistentVolumeClaim", name);
         problems.addIf(
                 pods > 1,
-                "the claim \"" + name + "\" is for a single pod, and there are " + pods
-                        + ": they would write into each other's logs. Use Storage.claim.");
+                "the volume claim \"" + name + "\" can serve only one pod, but there are " + pods
+                        + " pods. They would overwrite each other's logs. Use Storage.claim.");
     }
 }

@@ -37,18 +37,18 @@ public final class EmptyDirRules {
         if (data.name().equals(DataVolume.METADATA)) {
             problems.addIf(
                     podSet.isQuorum(),
-                    "emptyDir of a broker that is a controller loses its part of the metadata with the pod. Use"
-                            + " Storage.claim, or acceptDataLoss().");
+                    "in combined mode, a broker with an emptyDir loses its replica of the metadata when its pod"
+                            + " is deleted. Use Storage.claim, or acceptDataLoss().");
         } else if (podSet.kind() == PodSet.Kind.BROKER) {
             String factor = ServerProperties.replication(podSet.cluster()).get("default.replication.factor");
             problems.addIf(
                     factor.strip().matches("\\+?0*1"),
-                    "emptyDir with a replication factor of 1 loses all records with one pod."
-                            + " Use Storage.claim, more brokers, or acceptDataLoss().");
+                    "emptyDir with a replication factor of 1 loses all of a broker's records when its pod is"
+                            + " deleted. Use Storage.claim, more brokers, or acceptDataLoss().");
         } else {
             problems.addIf(
                     podSet.group().count() == 1,
-                    "emptyDir with a single pod loses all metadata with that pod."
+                    "emptyDir with a single pod loses all metadata when that pod is deleted."
                             + " Use Storage.claim, 3 pods, or acceptDataLoss().");
         }
     }
@@ -57,14 +57,14 @@ public final class EmptyDirRules {
         boolean quorum = podSet.isQuorum();
         boolean records = podSet.kind() == PodSet.Kind.BROKER && !data.name().equals(DataVolume.METADATA);
         if (pods < 1) {
-            problems.add(pods + " is less than 1. Leave it out.");
+            problems.add(pods + " is less than 1. Remove this option.");
             return;
         }
         if (!quorum && !records) {
-            problems.add("has no effect: brokers get the metadata again from the controllers. Remove it.");
+            problems.add("has no effect, because brokers restore lost metadata from the controllers. Remove it.");
             return;
         }
-        problems.addIf(emptyDir.dataLossAccepted(), "contradicts acceptDataLoss(). Remove one of them.");
+        problems.addIf(emptyDir.dataLossAccepted(), "contradicts acceptDataLoss(). Remove one of the two.");
         if (records) {
             copies(podSet.cluster(), problems, pods);
         }
@@ -80,8 +80,8 @@ public final class EmptyDirRules {
                 : podSet.group().count();
         problems.addIf(
                 others > 1 && placement.separation().get(Topology.HOST) != Placement.Strength.REQUIRED,
-                "two pods may share a node, and are lost together with it. Use placement(Placement.separate(Topology.HOST)"
-                        + "…).");
+                "two pods may share a node, so one node failure could lose the data of both."
+                        + " Use placement(Placement.separate(Topology.HOST)…).");
     }
 
     private static void copies(KafkaCluster cluster, Problems problems, int pods) {
@@ -90,9 +90,12 @@ public final class EmptyDirRules {
             int factor = ReplicationRules.number(settings, key);
             problems.addIf(
                     factor > 0 && factor <= pods,
-                    pods + (pods == 1 ? " pod" : " pods") + " may have all copies with " + key + "=" + factor
-                            + ". Use at least " + (pods + 1L) + " there"
-                            + (factor > 1 ? ", or survivesLossOf(" + (factor - 1) + ")." : ", or Storage.claim."));
+                    pods + (pods == 1 ? " pod" : " pods") + " could hold all replicas of a partition, because " + key
+                            + "=" + factor
+                            + ". Raise that setting to at least " + (pods + 1L)
+                            + (factor > 1
+                                    ? ", or use survivesLossOf(" + (factor - 1) + ")."
+                                    : ", or use Storage.claim."));
         }
     }
 
@@ -100,7 +103,8 @@ public final class EmptyDirRules {
         int most = (voters - 1) / 2;
         problems.addIf(
                 pods > most && voters > 0,
-                Math.max(0, voters - pods) + " of " + voters + " pods that keep their metadata are not a majority. Use "
+                Math.max(0, voters - pods) + " of " + voters
+                        + " pods would keep their metadata, which is not a majority. Use "
                         + (most > 0 ? "survivesLossOf(" + most + "), or " : "") + (2L * pods + 1) + " pods.");
     }
 }

@@ -17,13 +17,13 @@ public final class FillingDisks {
             return List.of();
         }
         return RetentionTime.of(layout).stream()
-                .map(
-                        kept -> new Problem(
-                                "brokers.storage",
-                                "holds " + kept.timeText() + " of records only if all clients together write less than "
-                                        + kept.rateText()
-                                        + ". A broker stops when its disk is full. Use larger disks, or choose how long records stay, e.g."
-                                        + " config(c -> c.logRetention(Duration.ofDays(2))). For topics of the description, use diskShare."))
+                .map(kept -> new Problem(
+                        "brokers.storage",
+                        "has room for " + kept.timeText() + " of records if producers write less than "
+                                + kept.rateText()
+                                + " in total. For more traffic, use larger disks or a shorter retention, because a broker"
+                                + " stops when its disk is full. Set the retention with Brokers.of(…).config(c ->"
+                                + " c.logRetention(Duration.ofDays(2))), or limit a topic with diskShare(…)."))
                 .toList();
     }
 

@@ -44,7 +44,7 @@ public final class StaticVolumeRules {
 
         @Override
         public String toString() {
-            return "\"" + path + "\"" + (node.isEmpty() ? "" : " of " + node);
+            return "\"" + path + "\"" + (node.isEmpty() ? "" : " on " + node);
         }
     }
 
@@ -74,8 +74,9 @@ public final class StaticVolumeRules {
         int pods = podSet.group().count();
         problems.addIf(
                 volumes != pods,
-                "names " + volumes + " " + (volumes == 1 ? one : more) + ", and there "
-                        + (pods == 1 ? "is 1 pod" : "are " + pods + " pods") + ": each has one of its own. Name " + pods
+                "lists " + volumes + " " + (volumes == 1 ? one : more) + ", but there "
+                        + (pods == 1 ? "is 1 pod" : "are " + pods + " pods") + ". Each pod needs its own, so list "
+                        + pods
                         + ".");
     }
 
@@ -90,8 +91,9 @@ public final class StaticVolumeRules {
                             && data.volume() instanceof HostPathVolumes hostPath
                             && hostPath.paths().size() > 1,
                     data.path(),
-                    "directories are on the only node, and the placement keeps the pods on separate ones: all but one would"
-                            + " stay Pending. Use Storage.local, or Placement.preferSeparate(Topology.HOST).");
+                    "hostPath directories require a single node, but the placement requires a separate node for"
+                            + " each pod. All pods but one would stay Pending."
+                            + " Use Storage.local, or Placement.preferSeparate(Topology.HOST).");
             if (data.volume() instanceof LocalVolumes local) {
                 first = first.isEmpty() ? local.disks() : first;
                 nodes(problems.at(data.path()), apart, first, local.disks());
@@ -106,20 +108,20 @@ public final class StaticVolumeRules {
             int earlier = nodes.indexOf(node);
             problems.addIf(
                     apart && earlier < pod,
-                    "the pods " + earlier + " and " + pod + " have disks of " + node
-                            + ", and the placement keeps them on separate nodes: one would stay Pending. Use disks of"
-                            + " separate nodes, or Placement.preferSeparate(Topology.HOST).");
+                    "pods " + earlier + " and " + pod + " both have disks on " + node
+                            + ", but the placement requires separate nodes. One pod would stay Pending."
+                            + " Use disks on separate nodes, or Placement.preferSeparate(Topology.HOST).");
             problems.addIf(
                     pod < first.size() && !first.get(pod).node().equals(node),
-                    "the pod " + pod + " has a disk of " + node + " and one of "
+                    "pod " + pod + " has disks on both " + node + " and "
                             + first.get(Math.min(pod, first.size() - 1)).node()
-                            + ": it can run on one node only. Use disks of one node for each pod.");
+                            + ", but can run on only one node. Put all disks of a pod on the same node.");
         }
     }
 
     private static void node(Problems problems, String node) {
         if (node.isEmpty()) {
-            problems.add("is empty. Use the label kubernetes.io/hostname of a node, e.g. \"worker-1\".");
+            problems.add("is empty. Use the value of the node's kubernetes.io/hostname label, e.g. \"worker-1\".");
         } else {
             LabelRules.value(problems, node);
         }
@@ -128,16 +130,16 @@ public final class StaticVolumeRules {
     private static void place(Problems problems, Place place, List<Place> taken) {
         String path = place.path();
         if (!StorageRules.isPath(path)) {
-            problems.add("\"" + path + "\" is not an absolute path of letters, digits, \"-\", \"_\" and \".\" without"
-                    + " \"..\". Use e.g. \"/mnt/kafka-0\".");
+            problems.add("\"" + path
+                    + "\" must be an absolute path without \"..\", and contain only letters, digits, \"-\", \"_\""
+                    + " and \".\". Use e.g. \"/mnt/kafka-0\".");
             return;
         }
         problems.addIf(
                 SYSTEM.stream().anyMatch(system -> StorageRules.collide(path, system)),
-                "\"" + path + "\" belongs to the system of the node. Use e.g. \"/mnt/kafka-0\".");
+                "\"" + path + "\" overlaps with a system directory of the node. Use e.g. \"/mnt/kafka-0\".");
         for (Place other : taken) {
-            problems.addIf(
-                    place.isOneWith(other), place + " and " + other + " are one place. Use separate directories.");
+            problems.addIf(place.isOneWith(other), place + " and " + other + " overlap. Use separate directories.");
         }
         taken.add(place);
     }

@@ -19,8 +19,9 @@ public final class StorageClassRules {
     private static final Pattern OPTION = Pattern.compile("\\S+");
 
     private static final String SECRET =
-            "looks like a secret, which every user of the Kubernetes cluster could read. Name a Secret instead,"
-                    + " e.g. with csi.storage.k8s.io/provisioner-secret-name.";
+            "looks like a secret, and would end up in Git. Store it in a Kubernetes Secret, and refer to"
+                    + " it, e.g. with csi.storage.k8s.io/provisioner-secret-name."
+                    + " All users of the Kubernetes cluster can read a StorageClass.";
 
     private StorageClassRules() {}
 
@@ -31,27 +32,26 @@ public final class StorageClassRules {
             here.addIf(
                     !LabelRules.isDnsSubdomain(one.name()),
                     "\"" + one.name()
-                            + "\" is not a valid name of a StorageClass: lower-case letters, digits, \"-\" and \".\"."
-                            + " Use e.g. \"kafka-ssd\".");
-            here.addIf(!names.add(one.name()), "is listed twice. Give each class a name of its own.");
+                            + "\" is not a valid StorageClass name. Use lower-case letters, digits, \"-\" and \".\", e.g."
+                            + " \"kafka-ssd\".");
+            here.addIf(!names.add(one.name()), "is listed twice. Give each StorageClass a unique name.");
             here.addIf(
                     !LabelRules.isKey(one.provisioner().toLowerCase(Locale.ROOT)),
                     ".provisioner",
-                    "\"" + one.provisioner() + "\" is not a valid name of a provisioner. Use e.g."
-                            + " \"ebs.csi.aws.com\".");
+                    "\"" + one.provisioner() + "\" is not a valid provisioner name. Use e.g. \"ebs.csi.aws.com\".");
             parameters(here, one);
             mountOptions(here, one.mountOptions());
             here.addIf(
                     !isUsed(layout.cluster(), one.name()),
-                    "has no effect: no claim refers to it. Use storageClass(\"" + one.name()
-                            + "\") of a claim, or remove it.");
+                    "is not used by any volume claim. Add storageClass(\"" + one.name()
+                            + "\") to a claim, or remove the StorageClass.");
         }
     }
 
     private static void parameters(Problems problems, StorageClass one) {
         one.parameters().forEach((key, value) -> {
             Problems here = problems.at(".parameter[" + key + "]");
-            here.addIf(key.isBlank(), "the key is empty. Use the name of a parameter of the provisioner.");
+            here.addIf(key.isBlank(), "the key is empty. Use one of the provisioner's parameter names.");
             here.addIf(Secrets.isName(key) || Secrets.isIn(value), SECRET);
             LabelRules.text(here, value);
         });
@@ -63,7 +63,8 @@ public final class StorageClassRules {
             problems.addIf(
                     !OPTION.matcher(option).matches(),
                     ".mountOption",
-                    "\"" + option + "\" is not one word. Use one call for each option, e.g. \"noatime\".");
+                    "\"" + option
+                            + "\" is not a single word. Call mountOption once for each option, e.g. \"noatime\".");
             problems.addIf(Secrets.isIn(option), ".mountOption", SECRET);
             problems.addIf(
                     options.indexOf(option) < i, ".mountOption", "\"" + option + "\" is listed twice. Remove one.");

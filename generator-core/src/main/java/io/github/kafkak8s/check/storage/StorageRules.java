@@ -56,7 +56,7 @@ public final class StorageRules {
         String path = podSet.mountPath();
         Problems here = problems.at(".mountPath");
         if (!isPath(path)) {
-            here.add("\"" + path + "\" is not an absolute path without \"..\". Use e.g. \"/var/lib/kafka/data\".");
+            here.add("\"" + path + "\" must be an absolute path without \"..\". Use e.g. \"/var/lib/kafka/data\".");
             return false;
         }
         Optional<String> collision = Stream.concat(TAKEN.stream(), scripts(podSet).stream())
@@ -71,13 +71,14 @@ public final class StorageRules {
         String folder = podSet.logFolder();
         Problems here = problems.at(".logFolder");
         if (!folder.isEmpty() && (!isPath("/" + folder) || folder.length() > 255)) {
-            here.add("\"" + folder + "\" is not the name of a folder: letters, digits, \".\", \"_\" and \"-\", not"
-                    + " starting with \".\" or \"-\". Use e.g. \"data\".");
+            here.add("\"" + folder
+                    + "\" is not a valid folder name. It may contain letters, digits, \".\", \"_\" and \"-\", but"
+                    + " must not start with \".\" or \"-\". Use e.g. \"data\".");
             return false;
         }
         here.addIf(
                 !folder.equals("logs") && !ServerProperties.logDirs(podSet).equals(DataVolume.logDirs(podSet)),
-                "has no effect: the setting log.dirs names the folders. Remove one of them.");
+                "has no effect, because the setting log.dirs overrides it. Remove one of the two.");
         return true;
     }
 
@@ -91,12 +92,12 @@ public final class StorageRules {
                 problems.addIf(
                         isBelow(volume, mount),
                         podSet.isKafka() ? ".mountPath" : ".image",
-                        "\"" + mount + "\" is above " + volume
-                                + ", which the image declares as a volume of its own: the records written there would be"
-                                + " lost with the pod. "
+                        "\"" + mount + "\" is a parent of " + volume
+                                + ", which the image declares as a separate volume."
+                                + " Records written there would be lost when the pod is deleted. "
                                 + (podSet.isKafka()
                                         ? "Use \"" + (volumes.contains(RECORDS) ? RECORDS : volume) + "\"."
-                                        : "Use an image without it."));
+                                        : "Use an image that does not declare this volume."));
             }
         }
     }
@@ -114,28 +115,31 @@ public final class StorageRules {
         for (String dir : dirs) {
             here.addIf(
                     !isPath(dir),
-                    "\"" + dir + "\" is not an absolute path of letters, digits, \"-\", \"_\" and \".\" without a final"
-                            + " slash. Use e.g. \"" + podSet.mountPath() + "/logs\".");
+                    "\"" + dir
+                            + "\" must be an absolute path without a trailing slash, and contain only letters, digits,"
+                            + " \"-\", \"_\" and \".\". Use e.g. \"" + podSet.mountPath() + "/logs\".");
             here.addIf(
                     mounts.contains(dir) && !podSet.logFolder().isEmpty(),
-                    "\"" + dir + "\" is the root of the volume, where file systems keep folders of their own, such as"
-                            + " lost+found, with which Kafka does not start. Use \"" + dir + "/logs\".");
+                    "\"" + dir
+                            + "\" is the root of the volume. File systems create folders such as lost+found there, which"
+                            + " prevent Kafka from starting. Use \"" + dir + "/logs\".");
             here.addIf(
                     isPath(dir) && !mounts.contains(dir) && mounts.stream().noneMatch(mount -> isBelow(dir, mount)),
-                    "\"" + dir + "\" is not a folder below the mounted volume " + String.join(" or ", mounts)
-                            + ": what is written there is lost with the pod. Use \"" + podSet.mountPath() + "/logs\".");
+                    "\"" + dir + "\" is not inside the mounted volume " + String.join(" or ", mounts)
+                            + ". Data written to this folder is lost when the pod is deleted. Use \""
+                            + podSet.mountPath() + "/logs\".");
         }
         for (String mount : mounts) {
             here.addIf(
                     mounts.size() > 1 && dirs.stream().noneMatch(dir -> isAtOrBelow(dir, mount)),
-                    "has no folder below the mounted volume " + mount + ", which would stay empty. Add \"" + mount
+                    "lists no folder inside the mounted volume " + mount + ", which would stay empty. Add \"" + mount
                             + "/logs\".");
         }
         for (int i = 0; i < dirs.size(); i++) {
             for (int j = 0; j < dirs.size(); j++) {
                 here.addIf(
                         (i < j && dirs.get(i).equals(dirs.get(j))) || isBelow(dirs.get(i), dirs.get(j)),
-                        "\"" + dirs.get(i) + "\" and \"" + dirs.get(j) + "\" are one place. Use separate folders.");
+                        "\"" + dirs.get(i) + "\" and \"" + dirs.get(j) + "\" overlap. Use separate folders.");
             }
         }
     }

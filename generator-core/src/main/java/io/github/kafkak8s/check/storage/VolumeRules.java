@@ -28,13 +28,17 @@ public final class VolumeRules {
         Problems here = problems.at(podSet.path() + ".storage");
         here.addIf(
                 podSet.kind() != PodSet.Kind.BROKER,
-                "JBOD is for brokers; these pods keep a single log. Use one volume.");
-        here.addIf(volumes < 2, "JBOD has " + volumes + " of at least 2 volumes. Use a volume alone, or more.");
+                "JBOD is only for brokers. These pods keep a single log. Use one volume.");
+        here.addIf(
+                volumes < 2,
+                "JBOD requires at least 2 volumes, but has " + volumes
+                        + ". Add volumes, or use a single volume without JBOD.");
         for (DataVolume data : DataVolume.ofRecords(podSet)) {
             problems.addIf(
                     data.volume() instanceof EmptyDir,
                     data.path(),
-                    "emptyDir is the node's one disk, however often it is mounted. Use Storage.claim or Storage.local.");
+                    "all emptyDir volumes share the same disk of the node, so JBOD gains nothing."
+                            + " Use Storage.claim or Storage.local.");
         }
     }
 
@@ -42,13 +46,13 @@ public final class VolumeRules {
         problems.addIf(
                 podSet.layout().isWithZooKeeper(),
                 metadata.path(),
-                "has no effect: with ZooKeeper, brokers have no metadata log. Remove it.");
+                "has no effect, because brokers with ZooKeeper have no metadata log. Remove it.");
         for (DataVolume data : DataVolume.ofRecords(podSet)) {
             problems.addIf(
                     StorageRules.collide(data.mountPath(), metadata.mountPath()),
                     podSet.path() + ".mountPath",
                     "\"" + data.mountPath() + "\" collides with " + metadata.mountPath()
-                            + ", where the metadata log is. Use e.g. \"/var/lib/kafka/data\".");
+                            + ", which contains the metadata log. Use e.g. \"/var/lib/kafka/data\".");
         }
     }
 }

@@ -41,12 +41,17 @@ class InheritedRulesTest {
         return Stream.of(
                 arguments(
                         taken(Inherited.between("internal", 9094)),
-                        "security.inherited.listener: \"internal\" is not at most 15"),
-                arguments(taken(Inherited.between("METRICS", 9094)), "\"METRICS\" is a name of the generator."),
+                        "security.inherited.listener: \"internal\" must start with a letter and have at most 15"),
+                arguments(
+                        taken(Inherited.between("METRICS", 9094)),
+                        "\"METRICS\" is a name that the generator reserves."),
                 arguments(
                         taken(Inherited.between("INTERNAL", 80)),
-                        "security.inherited.port: 80 is not from 1024 to 65535"),
-                arguments(taken(Inherited.between("INTERNAL", 9093)), "9093 is the port of the controllers, too."),
+                        "security.inherited.port: 80 is outside the range for unprivileged containers, 1024 to 65535"),
+                arguments(
+                        taken(Inherited.between("INTERNAL", 5555)),
+                        "security.inherited.port: 5555 is already the port for JMX."),
+                arguments(taken(Inherited.between("INTERNAL", 9093)), "9093 is also the controller port."),
                 arguments(taken(OPEN, Listener.plaintext("client", 9094)), "have the same port."),
                 arguments(taken(OPEN, Listener.plaintext("internal", 9092)), "have the same name."),
                 arguments(
@@ -54,13 +59,13 @@ class InheritedRulesTest {
                 arguments(taken(OPEN, CLIENT), "security.inherited.passwords: are missing"),
                 arguments(taken(LOGINS, Listener.plaintext("client", 9092)), "clientUsers: have no effect"),
                 arguments(taken(LOGINS.clientUsers("a", "a"), CLIENT), "clientUsers[a]: is listed twice, or"),
-                arguments(taken(LOGINS.clientUsers("a\"; x"), CLIENT), "users[a\"; x]: is no name of a user"),
+                arguments(taken(LOGINS.clientUsers("a\"; x"), CLIENT), "users[a\"; x]: is not a valid user name"),
                 arguments(taken(OPEN.users("admin", "admin")), "users: have no effect without passwords(…)."),
                 arguments(
                         taken(OPEN.controllerPort(9097)).coordination(ZooKeeper.external("zk:2181")),
-                        "controllerPort: and the user of controllers have no effect with ZooKeeper."),
+                        "controllerPort: the controller port and the controller user have no effect with ZooKeeper."),
                 arguments(taken(LOGINS.passwords("Old_Secret"), CLIENT), "security.inherited.passwords"),
-                arguments(KafkaCluster.named("shop").listeners(CLIENT), "listeners: have Listener.inherited"),
+                arguments(KafkaCluster.named("shop").listeners(CLIENT), "listeners: contain Listener.inherited"),
                 arguments(
                         taken(OPEN).security(s -> s.certificates(Certificates.issuedBy("ca"))),
                         "security.inherited: has no effect"),
@@ -68,7 +73,7 @@ class InheritedRulesTest {
                         taken(LOGINS, CLIENT)
                                 .security(s -> s.certificates(Certificates.issuedBy("ca"))
                                         .step(TlsStep.OFFERED)),
-                        "security.acls: would let those in no longer"),
+                        "security.acls: would lock out users who log in without TLS"),
                 arguments(
                         taken(LOGINS, CLIENT)
                                 .applications(Application.named("billing").consumes("a")),
@@ -77,7 +82,7 @@ class InheritedRulesTest {
                 arguments(
                         taken(LOGINS, CLIENT)
                                 .brokers(KafkaCluster.named("a").brokers().config(c -> c.set("config.providers", "x"))),
-                        "brokers.config[config.providers]: belongs to the generator"),
+                        "brokers.config[config.providers]: is set by the generator"),
                 arguments(
                         taken(LOGINS, CLIENT)
                                 .brokers(KafkaCluster.named("a")

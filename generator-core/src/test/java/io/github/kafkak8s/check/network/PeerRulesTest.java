@@ -27,37 +27,37 @@ class PeerRulesTest {
         return Stream.of(
                 arguments(
                         kraft().networking(n -> n.bootstrapServiceAnnotation("my load balancer", "x")),
-                        "networking.bootstrapServiceAnnotation[my load balancer]: the key is not a valid label key: a"
-                                + " name of at most 63 letters, digits, \"-\", \"_\" and \".\", with an optional DNS"
-                                + " prefix and \"/\". Use e.g. \"example.com/tier\"."),
+                        "networking.bootstrapServiceAnnotation[my load balancer]: the key is not a valid label key."
+                                + " Use at most 63 letters, digits, \"-\", \"_\" and \".\", optionally after a DNS prefix and"
+                                + " \"/\", e.g. \"example.com/tier\"."),
                 arguments(
                         kraft().networking(n -> n.bootstrapServiceAnnotation("a", "\ud800")),
-                        "networking.bootstrapServiceAnnotation[a]: the value holds half of a surrogate pair, which is not"
-                                + " a character. Remove it."),
+                        "networking.bootstrapServiceAnnotation[a]: the value contains half of a Unicode surrogate"
+                                + " pair, which is not a valid character. Remove it."),
                 arguments(
                         peers(NetworkPeer.namespace("shop")).networking(n -> n.networkPolicies(false)),
-                        "listeners[client].peers: have no effect without NetworkPolicies, and everyone could connect. Remove"
-                                + " them, or networkPolicies(false)."),
+                        "listeners[client].peers: have no effect without NetworkPolicies, so anyone could connect."
+                                + " Remove the peers, or remove networkPolicies(false)."),
                 arguments(
                         peers(
                                 NetworkPeer.namespace("shop"),
                                 NetworkPeer.cidr("10.20.0.0/16").podLabel("app", "cart")),
-                        "listeners[client].peers[1]: is a range of addresses with labels, which are for pods. Use two"
-                                + " peers."),
+                        "listeners[client].peers[1]: combines an address range with labels, which select pods."
+                                + " Use two separate peers."),
                 arguments(
                         peers(NetworkPeer.namespace("Shop")),
-                        "listeners[client].peers[0].namespace: \"Shop\" is not a valid name of a namespace, so nobody could"
-                                + " connect. Use at most 63 lower-case letters, digits and \"-\"."),
+                        "listeners[client].peers[0].namespace: \"Shop\" is not a valid namespace name, so this peer"
+                                + " would match no pod. Use at most 63 lower-case letters, digits and \"-\"."),
                 arguments(
                         peers(NetworkPeer.pods("my app", "cart")),
-                        "listeners[client].peers[0].podLabel[my app]: the key is not a valid label key: a name of at"
-                                + " most 63 letters, digits, \"-\", \"_\" and \".\", with an optional DNS prefix and"
-                                + " \"/\". Use e.g. \"example.com/tier\"."),
+                        "listeners[client].peers[0].podLabel[my app]: the key is not a valid label key."
+                                + " Use at most 63 letters, digits, \"-\", \"_\" and \".\", optionally after a DNS prefix and"
+                                + " \"/\", e.g. \"example.com/tier\"."),
                 arguments(
                         peers(NetworkPeer.cidr("broker.example.com/24")),
-                        "listeners[client].peers[0].cidr: \"broker.example.com/24\" is not a valid CIDR: the first"
-                                + " address of a range and the length of its prefix. Use e.g. \"10.20.0.0/16\" or"
-                                + " \"2001:db8::/32\"."));
+                        "listeners[client].peers[0].cidr: \"broker.example.com/24\" is not a valid CIDR."
+                                + " Write the first address of the range and the prefix length, e.g."
+                                + " \"10.20.0.0/16\" or \"2001:db8::/32\"."));
     }
 
     @ParameterizedTest

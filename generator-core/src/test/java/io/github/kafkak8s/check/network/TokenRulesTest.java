@@ -30,24 +30,24 @@ class TokenRulesTest {
     void whatKafkaNeeds() {
         assertThat(problems(cluster(TOKENS))).isEmpty();
         assertThat(problems(cluster(ISSUED)))
-                .isEqualTo(
-                        "listeners[tokens].tokens.jwks: is missing, and without keys brokers cannot check tokens. Add the"
-                                + " jwks_uri of the issuer, such as jwks(\"https://login.example.com/certs\").\n"
-                                + "listeners[tokens].tokens.audience: is missing, and tokens for other services would be accepted. Add"
-                                + " the one of this cluster, such as audience(\"kafka\").");
+                .isEqualTo("listeners[tokens].tokens.jwks: is missing. Brokers need the issuer's keys to verify tokens."
+                        + " Add the issuer's jwks_uri, such as"
+                        + " jwks(\"https://login.example.com/certs\").\nlisteners[tokens].tokens.audience: is missing,"
+                        + " so brokers would accept tokens meant for other services."
+                        + " Add this cluster's audience, such as audience(\"kafka\").");
     }
 
     @Test
     void textsThatKafkaWouldReadOtherwise() {
         assertThat(problems(cluster(TOKENS.jwks("login.example.com/certs"))))
                 .isEqualTo(
-                        "listeners[tokens].tokens.jwks: \"login.example.com/certs\" is not a URL with http or https, without"
-                                + " a login. Use the jwks_uri of the issuer, such as \"https://login.example.com/certs\".");
+                        "listeners[tokens].tokens.jwks: \"login.example.com/certs\" must be an http or https URL"
+                                + " without credentials. Use the issuer's jwks_uri, such as \"https://login.example.com/certs\".");
         assertThat(problems(cluster(TOKENS.jwks("https://me:secret@login.example.com/certs"))))
-                .contains("without a login");
+                .contains("without credentials");
         assertThat(problems(cluster(TOKENS.audience("kafka,payments"))))
-                .isEqualTo("listeners[tokens].tokens.audience: \"kafka,payments\" is not a word of letters, digits and"
-                        + " . _ ~ : / + = % ? & -. Use it as it is in the tokens.");
+                .isEqualTo("listeners[tokens].tokens.audience: \"kafka,payments\" must consist of letters, digits and"
+                        + " the characters . _ ~ : / + = % ? & -. Use the value exactly as it appears in the tokens.");
     }
 
     @Test
@@ -56,7 +56,7 @@ class TokenRulesTest {
 
         assertThat(problems(cluster(TOKENS).brokers(Brokers.of(3).config(c -> c.set(key, "other")))))
                 .isEqualTo("brokers.config[" + key
-                        + "]: belongs to the generator: it follows from security(…) and listeners(…). Remove it.");
+                        + "]: is set by the generator, which derives it from security(…) and listeners(…). Remove it.");
         assertThat(problems(cluster(TOKENS)
                         .brokers(Brokers.of(3)
                                 .config(c -> c.set(
@@ -72,10 +72,10 @@ class TokenRulesTest {
                 .isEmpty();
         assertThat(problems(cluster.applications(
                         Application.named("billing").consumes("orders").passwordSecret("vault"))))
-                .isEqualTo(
-                        "applications[billing].passwordSecret: has no effect: the listener tokens wants tokens. Remove it.");
+                .isEqualTo("applications[billing].passwordSecret: has no effect, because the listener tokens"
+                        + " authenticates clients with tokens. Remove it.");
         assertThat(problems(cluster.companions(List.of(KafkaExporter.standard()))))
-                .contains(".listener: accepts only tokens, and these clients have a password. Add"
-                        + " Listener.scram(\"internal\", 9095).");
+                .contains(".listener: accepts only tokens, but these clients log in with a password."
+                        + " Add Listener.scram(\"internal\", 9095).");
     }
 }

@@ -35,118 +35,126 @@ class ApplicationRulesTest {
         return Stream.of(
                 arguments(
                         SECURED.applications(Application.named("Billing").consumes("orders")),
-                        "applications[Billing]: is not a valid name: at most 63 lower-case letters, digits and \"-\", first a"
-                                + " letter, last no \"-\". Use e.g. \"billing\"."),
+                        "applications[Billing]: is not a valid name. Use at most 63 lower-case letters, digits and"
+                                + " \"-\", starting with a letter and not ending with \"-\", e.g. \"billing\"."),
                 arguments(
                         SECURED.applications(BILLING, BILLING),
-                        "applications[billing]: has the name of another one, \"billing\". Give each its own."),
+                        "applications[billing]: the name \"billing\" is already used by another application."
+                                + " Give each application a unique name."),
                 arguments(
                         SECURED.applications(Application.named("ops").produces("orders")),
-                        "applications[ops]: is also one of security.superUsers, whom no ACL limits. Use another name, or remove"
-                                + " it there."),
+                        "applications[ops]: is also listed in security.superUsers, so ACLs would not restrict it."
+                                + " Use a different name, or remove it from superUsers."),
                 arguments(
                         SECURED.applications(Application.named("billing")),
-                        "applications[billing]: uses nothing. Add consumes or produces, or remove it."),
+                        "applications[billing]: does not use any topic."
+                                + " Add consumes(…) or produces(…), or remove the application."),
                 arguments(
                         SECURED.applications(Application.named("billing").consumes("order")),
-                        "applications[billing].consumes: \"order\" is no described topic. Add Topic.named(\"order\") to topics, or"
-                                + " correct the name."),
+                        "applications[billing].consumes: \"order\" is not a topic in the description."
+                                + " Add Topic.named(\"order\") to topics, or correct the name."),
                 arguments(
                         SECURED.topics(Topic.named("orders").deleted()).applications(BILLING),
-                        "applications[billing].consumes: \"orders\" is no described topic. Add Topic.named(\"orders\") to topics,"
-                                + " or correct the name."),
+                        "applications[billing].consumes: \"orders\" is not a topic in the description."
+                                + " Add Topic.named(\"orders\") to topics, or correct the name."),
                 arguments(
                         SECURED.applications(BILLING.groups("a b").transactionalIds("a,b")),
-                        "applications[billing].transactionalIds: \"a,b\" is neither a name nor a prefix: characters of ASCII"
-                                + " without \",\"."),
+                        "applications[billing].transactionalIds: \"a,b\" is not a valid name or prefix."
+                                + " Use ASCII characters other than \",\"."),
                 arguments(
                         SECURED.applications(Application.named("billing").owns("*")),
-                        "applications[billing].owns: \"*\" are those of all others, too. Use a prefix of its own, such as"
-                                + " \"billing-*\"."),
+                        "applications[billing].owns: \"*\" also matches the names that other applications use."
+                                + " Use a prefix for this application, such as \"billing-*\"."),
                 arguments(
                         SECURED.applications(BILLING.listener("clients")),
-                        "applications[billing].listener: \"clients\" is no listener of the cluster. Use one of client, jobs."),
+                        "applications[billing].listener: \"clients\" is not a listener of this cluster."
+                                + " Use one of client, jobs."),
                 arguments(
                         SECURED.applications(BILLING.listener("public")),
-                        "applications[billing].listener: sends clients to addresses outside, and the application runs inside."
-                                + " Use one of client, jobs."),
+                        "applications[billing].listener: advertises addresses outside Kubernetes, but the"
+                                + " application runs inside. Use one of client, jobs."),
                 arguments(
                         SECURED.security(s -> s.acls(false).superUsers(new String[0]))
                                 .applications(BILLING),
-                        "applications[billing]: gets ACLs, and the cluster has none: everybody may do everything. Remove"
-                                + " security.acls(false), or the application."),
+                        "applications[billing]: needs ACLs, but they are turned off, so every client has full"
+                                + " access. Remove security.acls(false), or remove the application."),
                 arguments(
                         SECURED.applications(BILLING.passwordSecret("My_Secret")),
-                        "applications[billing].passwordSecret: \"My_Secret\" is not a valid name of a Secret: lower-case letters,"
-                                + " digits, \"-\" and \".\"."),
+                        "applications[billing].passwordSecret: \"My_Secret\" is not a valid Secret name."
+                                + " Use lower-case letters, digits, \"-\" and \".\"."),
                 arguments(
                         SECURED.applications(BILLING.listener("jobs").passwordSecret("vault")),
-                        "applications[billing].passwordSecret: has no effect: the listener jobs wants certificates. Remove it."),
+                        "applications[billing].passwordSecret: has no effect, because the listener jobs"
+                                + " authenticates clients with certificates. Remove it."),
                 arguments(
                         SECURED.applications(BILLING.subject("CN=billing")),
-                        "applications[billing].subject: has no effect: the listener client wants user and password. Remove it."),
+                        "applications[billing].subject: has no effect, because the listener client authenticates"
+                                + " clients with passwords. Remove it."),
                 arguments(
                         SECURED.security(s -> s.certificates(
                                         Certificates.secret("tls").subject("CN=kafka")))
                                 .applications(BILLING.listener("jobs")),
-                        "applications[billing].subject: is missing: nobody makes a certificate for the listener jobs, and ACLs"
-                                + " name its subject. Add subject(\"CN=billing\")."),
+                        "applications[billing].subject: is missing. No client certificate is generated for the"
+                                + " listener jobs, so the ACLs need the subject of your certificate. Add subject(\"CN=billing\")."),
                 arguments(
                         SECURED.applications(Application.named("orders-test").owns("x"))
                                 .provisioning(p -> p.testClients("orders")),
-                        "provisioning.testClients: has the name of another one, \"orders-test\". Give each its own."),
+                        "provisioning.testClients: the name \"orders-test\" is already used by another application."
+                                + " Give each application a unique name."),
                 arguments(
                         SECURED.applications(
                                 BILLING.secret("same"),
                                 Application.named("other").owns("x").secret("same")),
-                        "applications[other].secret: \"same\" is also that of another application, or of the cluster itself. Give"
-                                + " each its own."),
+                        "applications[other].secret: \"same\" is already used by another application or by the"
+                                + " cluster. Give each application its own Secret."),
                 arguments(
                         SECURED.applications(BILLING.secret("orders-tls")),
-                        "applications[billing].secret: \"orders-tls\" is also that of another application, or of the cluster itself."
-                                + " Give each its own."),
+                        "applications[billing].secret: \"orders-tls\" is already used by another application or by"
+                                + " the cluster. Give each application its own Secret."),
                 arguments(
                         SECURED.imagePullSecrets("pull").applications(BILLING.secret("pull")),
-                        "applications[billing].secret: \"pull\" is also that of another application, or of the cluster itself. Give"
-                                + " each its own."),
+                        "applications[billing].secret: \"pull\" is already used by another application or by the"
+                                + " cluster. Give each application its own Secret."),
                 arguments(
                         SECURED.listeners(Listener.plaintext("open", 9092), Listener.scram("client", 9094))
                                 .applications(BILLING.listener("open")),
-                        "applications[billing].listener: has no login, and without one, ACLs allow nothing. Use one with TLS."),
+                        "applications[billing].listener: does not authenticate clients, so the ACLs would deny every"
+                                + " request. Use a listener with TLS."),
                 arguments(
                         SECURED.security(s -> s.superUsers("CN=ops"))
                                 .applications(BILLING.listener("jobs").subject("CN=ops")),
-                        "applications[billing]: is also one of security.superUsers, whom no ACL limits. Use another name, or"
-                                + " remove it there."),
+                        "applications[billing]: is also listed in security.superUsers, so ACLs would not restrict"
+                                + " it. Use a different name, or remove it from superUsers."),
                 arguments(
                         kraft().name("a".repeat(46))
                                 .brokers(Brokers.of(3).name("b"))
                                 .topics(Topic.named("t")),
-                        "name: is too long for a cluster with topics or applications, whose Jobs have names made of it: at most 45"
-                                + " characters. Shorten it by 1."),
+                        "name: is too long. With topics or applications, it becomes part of Job names and may have"
+                                + " at most 45 characters. Shorten it by 1."),
                 arguments(
                         SECURED.provisioning(p -> p.testClients("chaos")),
-                        "provisioning.testClients: \"chaos\" is no described topic. Add Topic.named(\"chaos\") to topics, or"
-                                + " correct the name."),
+                        "provisioning.testClients: \"chaos\" is not a topic in the description."
+                                + " Add Topic.named(\"chaos\") to topics, or correct the name."),
                 arguments(
                         SECURED.applications(BILLING).provisioning(p -> p.testClients("orders")),
-                        "provisioning.testClients: \"orders\" is used by applications[billing], which would get what test clients"
-                                + " write. Give them a topic of their own."),
+                        "provisioning.testClients: \"orders\" is used by applications[billing], which would receive"
+                                + " the test records. Give the test clients their own topic."),
                 arguments(
                         kraft().topics(Topic.named("chaos").cleanupPolicy(CleanupPolicy.COMPACT))
                                 .provisioning(p -> p.testClients("chaos")),
-                        "provisioning.testClients: \"chaos\" is compacted, and takes no records without a key, as test clients write"
-                                + " them. Use CleanupPolicy.DELETE."),
+                        "provisioning.testClients: \"chaos\" is compacted, so it rejects the test clients' records,"
+                                + " which have no key. Use CleanupPolicy.DELETE."),
                 arguments(
                         SECURED.security(s -> s.certificates(
                                         Certificates.secret("tls").subject("CN=kafka")))
                                 .listeners(Listener.mutualTls("jobs", 9095))
                                 .provisioning(p -> p.testClients("orders")),
-                        "provisioning.testClients.subject: is missing: nobody makes a certificate for the listener jobs, and ACLs"
-                                + " name its subject. Add Listener.scram for it."),
+                        "provisioning.testClients.subject: is missing. No client certificate is generated for the"
+                                + " listener jobs, so the ACLs need the subject of your certificate."
+                                + " Add a Listener.scram for this client."),
                 arguments(
                         kraft().provisioning(p -> p.verification("@daily")),
-                        "provisioning.verification: has nothing to compare. Add topics or applications, or remove it."));
+                        "provisioning.verification: has nothing to verify. Add topics or applications, or remove it."));
     }
 
     @ParameterizedTest
@@ -185,7 +193,7 @@ class ApplicationRulesTest {
     void noSchedules(String schedule) {
         assertThat(problems(SECURED.provisioning(p -> p.verification(schedule))))
                 .isEqualTo("provisioning.verification: \"" + schedule
-                        + "\" is not a schedule of cron: minute, hour, day, month, day of"
-                        + " the week. Use e.g. \"0 6 * * *\".");
+                        + "\" is not a valid cron schedule. Write minute, hour, day, month and day of the week, e.g."
+                        + " \"0 6 * * *\".");
     }
 }

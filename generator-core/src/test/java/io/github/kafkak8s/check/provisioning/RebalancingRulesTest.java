@@ -31,17 +31,18 @@ class RebalancingRulesTest {
     @Test
     void brokersThatMustStay() {
         assertThat(problems(BALANCED.brokers(Brokers.of(4).leaving(2))))
-                .containsExactly("brokers.leaving: 2 brokers stay, fewer than default.replication.factor,"
-                        + " offsets.topic.replication.factor, share.coordinator.state.topic.replication.factor,"
-                        + " transaction.state.log.replication.factor need. Keep 3 brokers, or reduce the"
-                        + " replication of all topics first.");
+                .containsExactly(
+                        "brokers.leaving: 2 brokers would remain, which is too few for default.replication.factor,"
+                                + " offsets.topic.replication.factor, share.coordinator.state.topic.replication.factor,"
+                                + " transaction.state.log.replication.factor. Keep 3 brokers, or first reduce the replication"
+                                + " factor of all topics.");
         assertThat(problems(BALANCED.brokers(Brokers.of(4).leaving(4))))
-                .containsExactly("brokers.leaving: 4 is not from 0 to 3, of 4 brokers.");
+                .containsExactly("brokers.leaving: 4 must be from 0 to 3, because there are 4 brokers.");
         assertThat(problems(BALANCED.coordination(KRaft.combined())
                         .brokers(Brokers.of(5).leaving(2))))
                 .containsExactly(
-                        "brokers.leaving: these brokers are the controllers, too, whose number is fixed. Remove"
-                                + " leaving(…).");
+                        "brokers.leaving: these brokers are also controllers (combined mode), so their number is"
+                                + " fixed. Remove leaving(…).");
     }
 
     @Test
@@ -49,11 +50,10 @@ class RebalancingRulesTest {
         KafkaCluster still = KafkaCluster.named("shop").coordination(KRaft.dedicated(3));
 
         assertThat(problems(still.brokers(Brokers.of(5).leaving(1))))
-                .containsExactly("brokers.leaving: nothing moves the replicas. Add provisioning(p ->"
-                        + " p.rebalancing(Size.mebibytes(50))).");
+                .containsExactly("brokers.leaving: requires rebalancing to move the replicas to other brokers."
+                        + " Add provisioning(p -> p.rebalancing(Size.mebibytes(50))).");
         assertThat(problems(still.provisioning(p -> p.rebalancing(Size.of("100Ki")))))
-                .containsExactly(
-                        "provisioning.rebalancing: 100Ki per second is less than 1Mi, and clients write faster than"
-                                + " that. Use e.g. 50Mi.");
+                .containsExactly("provisioning.rebalancing: 100Ki per second is less than 1Mi, so producers would write"
+                        + " faster than replicas move. Use e.g. 50Mi.");
     }
 }

@@ -35,57 +35,57 @@ class TopicRulesTest {
                                 + " \".\" at the beginning. Use e.g. \"orders\"."),
                 arguments(
                         topics(Topic.named("__consumer_offsets")),
-                        "topics[__consumer_offsets]: begins with \"__\", as Kafka's own topics do. Use another name."),
+                        "topics[__consumer_offsets]: begins with \"__\", which is reserved for Kafka's internal"
+                                + " topics. Use a different name."),
                 arguments(topics(ORDERS, ORDERS.deleted()), "topics[orders]: is listed twice. Remove one."),
                 arguments(topics(ORDERS, ORDERS, ORDERS), "topics[orders]: is listed twice. Remove one."),
                 arguments(
                         topics(Topic.named("a.b"), Topic.named("a_b")),
-                        "topics[a_b]: differs from \"a.b\" in \".\" and \"_\" only, which Kafka refuses. Use another name."),
+                        "topics[a_b]: differs from \"a.b\" only in \".\" and \"_\", so Kafka would reject it."
+                                + " Use a different name."),
                 arguments(
                         topics(ORDERS.partitions(0)),
-                        "topics[orders].partitions: 0 is not from 1 to 9999, the most that Kafka makes at once. Use e.g."
-                                + " 12."),
+                        "topics[orders].partitions: 0 must be from 1 to 9999, the most partitions that Kafka can"
+                                + " create at once. Use e.g. 12."),
                 arguments(topics(ORDERS.partitions(9999)), ""),
                 arguments(
                         topics(ORDERS.partitions(9999).config("retention.ms", "86400000")),
-                        "topics[orders].partitions: 9999 is not from 1 to 9998, the most that Kafka makes at once. Use e.g."
-                                + " 12."),
+                        "topics[orders].partitions: 9999 must be from 1 to 9998, the most partitions that Kafka can"
+                                + " create at once. Use e.g. 12."),
                 // A share of the disk is two settings.
                 arguments(
                         topics(ORDERS.partitions(9998).diskShare(80)),
-                        "topics[orders].partitions: 9998 is not from 1 to 9997, the most that Kafka makes at once. Use e.g."
-                                + " 12."),
+                        "topics[orders].partitions: 9998 must be from 1 to 9997, the most partitions that Kafka can"
+                                + " create at once. Use e.g. 12."),
                 arguments(
                         topics(ORDERS.replicationFactor(4)),
                         "topics[orders].replicationFactor: 4 exceeds the number of brokers, 3. Use at most 3, or leave it out:"
                                 + " the default follows the number of brokers."),
                 arguments(
                         topics(ORDERS).brokers(Brokers.of(0)),
-                        "brokers.count: 0 is less than 1. Use at least 1, 3 for production."),
+                        "brokers.count: 0 is less than 1. Use at least 1, or at least 3 in production."),
                 arguments(
                         topics(ORDERS.minInsyncReplicas(3)),
-                        "topics[orders].config[min.insync.replicas]: 3 leaves no copy to lose of 3: one lost broker stops all"
-                                + " writes. Use less."),
+                        "topics[orders].config[min.insync.replicas]: 3 must be less than the replication factor,"
+                                + " which is 3. Otherwise, producers with acks=all cannot write while one broker is down."
+                                + " Use a smaller value."),
                 arguments(
                         topics(ORDERS.config("log.retention.ms", "1")),
-                        "topics[orders].config[log.retention.ms]: is not a key of topics in Kafka 4.4.0. Write"
-                                + " retention.ms=1."),
+                        "topics[orders].config[log.retention.ms]: is not a topic setting in Kafka 4.4.0. Use retention.ms=1."),
                 arguments(
                         topics(ORDERS.config("log.retention.hours", "24")),
-                        "topics[orders].config[log.retention.hours]: is not a key of topics in Kafka 4.4.0. Write"
-                                + " retention.ms=86400000."),
+                        "topics[orders].config[log.retention.hours]: is not a topic setting in Kafka 4.4.0. Use retention.ms=86400000."),
                 arguments(
                         topics(ORDERS.config("clean.policy", "delete")),
-                        "topics[orders].config[clean.policy]: is not a key of topics in Kafka 4.4.0. Did you mean"
-                                + " cleanup.policy?"),
+                        "topics[orders].config[clean.policy]: is not a topic setting in Kafka 4.4.0."
+                                + " Did you mean cleanup.policy?"),
                 arguments(
                         topics(ORDERS.config("retention.days", "7")),
-                        "topics[orders].config[retention.days]: is not a key of topics in Kafka 4.4.0. Write"
-                                + " retention.ms=604800000."),
+                        "topics[orders].config[retention.days]: is not a topic setting in Kafka 4.4.0. Use retention.ms=604800000."),
                 arguments(
                         topics(ORDERS.config("leader.replication.throttled.replicas", "*")),
-                        "topics[orders].config[leader.replication.throttled.replicas]: belongs to tools that move replicas."
-                                + " Remove it."),
+                        "topics[orders].config[leader.replication.throttled.replicas]: is managed by the tools that"
+                                + " move replicas. Remove it."),
                 arguments(
                         topics(ORDERS.config("cleanup.policy", "delet")),
                         "topics[orders].config[cleanup.policy]: \"delet\" is not one of compact, delete."),
@@ -95,12 +95,12 @@ class TopicRulesTest {
                         "topics[orders].config[cleanup.policy]: \"\" is not one of compact, delete."),
                 arguments(
                         topics(ORDERS.partitions(1).diskShare(20).config("cleanup.policy", "")),
-                        "topics[orders].diskShare: has no effect: without a cleanup policy, Kafka keeps all records. Use"
-                                + " CleanupPolicy.DELETE, or remove it."),
+                        "topics[orders].diskShare: has no effect, because Kafka keeps all records of a topic without"
+                                + " a cleanup policy. Use CleanupPolicy.DELETE, or remove it."),
                 arguments(
                         keepingAll(topics(ORDERS.partitions(1).diskShare(20))),
-                        "topics[orders].diskShare: has no effect: without a cleanup policy, Kafka keeps all records. Use"
-                                + " CleanupPolicy.DELETE, or remove it."),
+                        "topics[orders].diskShare: has no effect, because Kafka keeps all records of a topic without"
+                                + " a cleanup policy. Use CleanupPolicy.DELETE, or remove it."),
                 arguments(
                         keepingAll(topics(
                                 ORDERS.partitions(1).diskShare(20).cleanupPolicy(CleanupPolicy.COMPACT_AND_DELETE))),
@@ -110,24 +110,25 @@ class TopicRulesTest {
                         "topics[orders].config[retention.ms]: \"-604800000\" is neither -1 nor at least 1."),
                 arguments(
                         topics(ORDERS.diskShare(20)),
-                        "topics[orders].diskShare: is divided among the partitions, and the topic does not say how many it"
-                                + " has. Add partitions."),
+                        "topics[orders].diskShare: is divided among the partitions, but their number is not set."
+                                + " Add partitions(…)."),
                 arguments(
                         topics(ORDERS.partitions(1).diskShare(95)),
-                        "topics[orders].diskShare: 95 is not from 1 to 90 percent. Use e.g. 20."),
+                        "topics[orders].diskShare: 95 must be from 1 to 90 percent. Use e.g. 20."),
                 arguments(
                         topics(ORDERS.partitions(1).diskShare(20).retentionPerPartition(Size.gibibytes(1))),
-                        "topics[orders].diskShare: and retentionPerPartition both set retention.bytes. Remove one of them."),
+                        "topics[orders].diskShare: conflicts with retentionPerPartition, because both set"
+                                + " retention.bytes. Remove one of the two."),
                 arguments(
                         topics(ORDERS.partitions(1).diskShare(20).cleanupPolicy(CleanupPolicy.COMPACT)),
-                        "topics[orders].diskShare: has no effect: compaction alone keeps every key for ever. Use"
-                                + " COMPACT_AND_DELETE, or remove it."),
+                        "topics[orders].diskShare: has no effect, because compaction alone keeps every key forever."
+                                + " Use COMPACT_AND_DELETE, or remove it."),
                 arguments(
                         topics(
                                 ORDERS.partitions(1).diskShare(60),
                                 Topic.named("b").partitions(1).diskShare(50)),
-                        "topics: take 110 % of each disk together (diskShare). Give them at most 100 %, and leave room for"
-                                + " others."),
+                        "topics: their diskShare values add up to 110 % of each disk."
+                                + " Stay within 100 %, and leave room for other topics."),
                 arguments(
                         topics(ORDERS.config("min.compaction.lag.ms", "2000").config("max.compaction.lag.ms", "1000")),
                         "topics[orders].config[max.compaction.lag.ms]: 1000 must be at least min.compaction.lag.ms, which is 2000."
@@ -138,22 +139,23 @@ class TopicRulesTest {
                                 + " 104857600 by default. Use at most 104857600, or set socket.request.max.bytes=200000000."),
                 arguments(
                         topics(ORDERS.retention(Duration.ofMillis(7))),
-                        "topics[orders].config[retention.ms]: 7 deletes every record after less than a second: the unit is"
-                                + " milliseconds. Use e.g. retention(Duration.ofDays(7))."),
+                        "topics[orders].config[retention.ms]: 7 deletes every record after less than a second,"
+                                + " because the unit is milliseconds. Use e.g. retention(Duration.ofDays(7))."),
                 arguments(
                         topics(ORDERS.config("remote.storage.enable", "true")),
-                        "topics[orders].config[remote.storage.enable]: needs remote.log.storage.system.enable=true of the brokers, or"
-                                + " Kafka refuses the topic. Set it, or remove this."),
+                        "topics[orders].config[remote.storage.enable]: requires the broker setting"
+                                + " remote.log.storage.system.enable=true. Otherwise, Kafka rejects the topic."
+                                + " Add the broker setting, or remove this topic setting."),
                 arguments(
                         tiered(ORDERS.config("local.retention.ms", "86400000").retention(Duration.ofHours(1))),
-                        "topics[orders].config[local.retention.ms]: brokers would keep more on their disks,"
-                                + " local.retention.ms=86400000, than Kafka keeps at all, retention.ms=3600000, and Kafka refuses"
-                                + " the topic. Set local.retention.ms of the topic to at most 3600000."),
+                        "topics[orders].config[local.retention.ms]: the local retention"
+                                + " (local.retention.ms=86400000) exceeds the total retention (retention.ms=3600000), so Kafka"
+                                + " would reject the topic. Set the topic's local.retention.ms to at most 3600000."),
                 arguments(
                         tiered(ORDERS.config("local.retention.bytes", "-1").retentionPerPartition(Size.gibibytes(20))),
-                        "topics[orders].config[local.retention.bytes]: brokers would keep more on their disks,"
-                                + " local.retention.bytes=-1, than Kafka keeps at all, retention.bytes=21474836480, and Kafka"
-                                + " refuses the topic. Set local.retention.bytes of the topic to at most 21474836480."),
+                        "topics[orders].config[local.retention.bytes]: the local retention"
+                                + " (local.retention.bytes=-1) exceeds the total retention (retention.bytes=21474836480), so"
+                                + " Kafka would reject the topic. Set the topic's local.retention.bytes to at most 21474836480."),
                 arguments(tiered(ORDERS.config("local.retention.ms", "-2").retention(Duration.ofHours(1))), ""),
                 arguments(tiered(ORDERS.config("local.retention.ms", "-1").config("retention.ms", "-1")), ""),
                 arguments(
@@ -161,23 +163,27 @@ class TopicRulesTest {
                         "topics[orders].config[retention.bytes]: \"100\" is neither -1 nor at least 1000000."),
                 arguments(
                         topics(ORDERS.retentionPerPartition(Size.tebibytes(5))),
-                        "topics[orders].config[retention.bytes]: 5497558138880 and a segment of 1073741824 bytes are more than a disk"
-                                + " holds, 10Gi: it is full before Kafka deletes anything. Use less, or diskShare."),
+                        "topics[orders].config[retention.bytes]: 5497558138880 plus one segment of 1073741824 bytes"
+                                + " exceeds the disk size of 10Gi. The disk would fill up before Kafka deletes any records."
+                                + " Use a smaller value, or use diskShare."),
                 arguments(
                         topics(ORDERS.partitions(30).diskShare(10).config("segment.bytes", "1073741824")),
-                        "topics[orders].config[segment.bytes]: 1073741824 is more than the share of each partition (diskShare), and"
-                                + " Kafka deletes whole segments. Use less, or remove it."),
+                        "topics[orders].config[segment.bytes]: 1073741824 exceeds each partition's share of the disk"
+                                + " (diskShare), and Kafka deletes only whole segments. Use a smaller value, or remove this setting."),
                 arguments(
                         topics(ORDERS.replicationFactor(2)),
-                        "topics[orders].replicationFactor: 2 copies leave none to lose: min.insync.replicas of the brokers is 2, so one"
-                                + " lost broker stops all writes. Add minInsyncReplicas(1), or use more copies."),
+                        "topics[orders].replicationFactor: 2 must be more than the brokers' min.insync.replicas,"
+                                + " which is 2. Otherwise, producers with acks=all cannot write while one broker is down."
+                                + " Add minInsyncReplicas(1), or raise the replication factor."),
                 arguments(
                         topics(ORDERS.deleted()).brokers(Brokers.of(3).config(c -> c.topicDeletion(false))),
-                        "topics[orders]: cannot be deleted: the brokers have topicDeletion(false). Remove one of them."),
+                        "topics[orders]: cannot be deleted, because the brokers have topicDeletion(false)."
+                                + " Remove either deleted() or topicDeletion(false)."),
                 arguments(
                         topics(ORDERS.partitions(1).diskShare(20))
                                 .brokers(Brokers.of(3).storage(Storage.emptyDir())),
-                        "topics[orders].diskShare: is a share of disks without a size. Use retentionPerPartition."));
+                        "topics[orders].diskShare: cannot be calculated, because the size of the disks is unknown."
+                                + " Use retentionPerPartition."));
     }
 
     private static KafkaCluster topics(Topic... topics) {
@@ -200,9 +206,8 @@ class TopicRulesTest {
     void aShareOfDisksAlsoLimitsRemoteStorage() {
         assertThat(Check.advice(tiered(ORDERS.partitions(3).diskShare(20))))
                 .map(Problem::toString)
-                .contains(
-                        "topics[orders].diskShare: deletes records from remote storage, too, when the topic has more than its"
-                                + " share. To limit only what is on the disks, set local.retention.bytes instead.");
+                .contains("topics[orders].diskShare: also deletes records from remote storage when the topic exceeds"
+                        + " its share. To limit only local disk usage, set local.retention.bytes instead.");
     }
 
     @ParameterizedTest
@@ -231,14 +236,14 @@ class TopicRulesTest {
                                                 .config("cleanup.policy", "")));
 
         assertThat(problems(limited)).isEqualTo("""
-                topics[a].partitions: 13 exceeds the limit of this cluster, 12. Use less.
-                topics[a].replicationFactor: 3 exceeds the limit of this cluster, 2. Use less.
-                topics[a]: does not say how long it keeps records, and this cluster has a limit, 2592000000 ms. Add retention.
-                topics[b].replicationFactor: 3 exceeds the limit of this cluster, 2. Use less.
-                topics[b].config[retention.ms]: 2678400000 exceeds the limit of this cluster, 2592000000. Use less.
-                topics[c].replicationFactor: 3 exceeds the limit of this cluster, 2. Use less.
-                topics[c].config[retention.ms]: -1 exceeds the limit of this cluster, 2592000000. Use less.
-                topics[f].cleanupPolicy: keeps all records for ever, and this cluster has a limit, 2592000000 ms. Use CleanupPolicy.DELETE.""");
+                topics[a].partitions: 13 exceeds this cluster's limit of 12. Use a smaller value.
+                topics[a].replicationFactor: 3 exceeds this cluster's limit of 2. Use a smaller value.
+                topics[a]: has no retention, but this cluster limits retention to 2592000000 ms. Add retention(…).
+                topics[b].replicationFactor: 3 exceeds this cluster's limit of 2. Use a smaller value.
+                topics[b].config[retention.ms]: 2678400000 exceeds this cluster's limit of 2592000000. Use a smaller value.
+                topics[c].replicationFactor: 3 exceeds this cluster's limit of 2. Use a smaller value.
+                topics[c].config[retention.ms]: -1 exceeds this cluster's limit of 2592000000. Use a smaller value.
+                topics[f].cleanupPolicy: keeps all records forever, but this cluster limits retention to 2592000000 ms. Use CleanupPolicy.DELETE.""");
     }
 
     @Test
