@@ -75,7 +75,7 @@ public record Changes(List<Refusal> refusals, List<Refusal> accepted, List<Findi
             findings.note(
                     Effect.NONE,
                     String.join(", ", merged)
-                            + ": has the markers of a merge, so both sides are compared with the new rendering.");
+                            + ": contains merge conflict markers, so both sides are compared with the new manifests.");
         }
         RunningCluster after = RunningCluster.of(rendered);
         for (Map<String, String> side : MergeSides.of(committed)) {

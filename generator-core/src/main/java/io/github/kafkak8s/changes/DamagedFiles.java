@@ -53,11 +53,12 @@ final class DamagedFiles {
                     file,
                     "",
                     "",
-                    "The committed file " + damage + ", so nobody knows whether the cluster that runs keeps its "
+                    "The committed file " + damage
+                            + ". Without it, kafka-k8s cannot check that the running cluster keeps its "
                             + (needed.group(1).matches("networkpolicy|service") ? "clients." : "records."),
-                    "Restore it from git."));
+                    "Restore the file from Git."));
         } else {
-            findings.note(Effect.NONE, file + " " + damage + ", so nothing is known of what it changes.");
+            findings.note(Effect.NONE, file + " " + damage + ", so changes to this file cannot be checked.");
         }
     }
 
@@ -73,7 +74,7 @@ final class DamagedFiles {
                 return "";
             }
             if (!text.endsWith("\n") || !isWhole(needed.group(1), object, now == null ? new Part(null) : object(now))) {
-                return "is not complete";
+                return "is incomplete";
             }
             RunningSet pods = RunningSet.of(new Part(null), object);
             if (pods.clusterId().equals(Optional.of(""))) {

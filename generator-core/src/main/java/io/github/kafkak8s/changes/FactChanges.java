@@ -68,9 +68,10 @@ final class FactChanges {
             case NODE_IDS ->
                 "Keep " + (isInRow(facts) ? "firstNodeId(" : "nodeIds(")
                         + facts.get(fact.key()).replace(" ", ", ") + ").";
-            case FORMAT -> "Use that version, or a newer one.";
+            case FORMAT -> "Use that version of kafka-k8s, or a newer one.";
             case CLAIMS_WHEN_SCALED, CLAIMS_WHEN_DELETED -> "Keep RETAIN, and delete claims by hand.";
-            case REMOTE_STORAGE -> "Keep them. Accept it only if all that was moved is found in the same way.";
+            case REMOTE_STORAGE ->
+                "Keep the old settings. Accept this change only if the new settings point to the same records.";
             default -> "Keep the " + fact.words() + ".";
         };
     }

@@ -77,16 +77,16 @@ public record RunningVersions(Optional<KafkaVersion> kafka, Optional<String> zoo
         String kafkaByDefault = cluster.version().toString();
         kafka.map(KafkaVersion::toString)
                 .filter(running -> cluster.namedVersion().isEmpty() && isOlder(running, kafkaByDefault))
-                .ifPresent(running ->
-                        newer.add("keeps Kafka " + running + ", which it runs. To upgrade, add .version(KafkaVersion.V"
+                .ifPresent(
+                        running -> newer.add("stays on Kafka " + running + ". To upgrade, add .version(KafkaVersion.V"
                                 + kafkaByDefault.replace('.', '_') + ") to the description."));
         byDefault(cluster)
                 .map(PodSet::image)
                 .ifPresent(image -> zooKeeper
                         .filter(running -> isOlder(running, image.parts().tag()))
-                        .ifPresent(running -> newer.add("keeps ZooKeeper " + running
-                                + ", which it runs. To upgrade, add .image(Image.zooKeeper(\"" + image.reference()
-                                + "\")) to the ensemble.")));
+                        .ifPresent(running -> newer.add(
+                                "stays on ZooKeeper " + running + ". To upgrade, add .image(Image.zooKeeper(\""
+                                        + image.reference() + "\")) to the ensemble.")));
         return newer;
     }
 

@@ -28,8 +28,7 @@ final class ObjectChanges {
             if (was == null) {
                 changes.add(new ObjectChange(Effect.DYNAMIC, id, "is new"));
             } else if (is == null) {
-                changes.add(
-                        new ObjectChange(Effect.NONE, id, "stays until somebody deletes it, or a tool that prunes"));
+                changes.add(new ObjectChange(Effect.NONE, id, "stays until you delete it or a GitOps tool prunes it"));
             } else if (!was.equals(is)) {
                 changes.add(change(id, was, is));
             }
@@ -49,7 +48,7 @@ final class ObjectChanges {
             return new ObjectChange(
                     Effect.RECREATION,
                     id,
-                    "must be deleted first, because of " + String.join(", ", immutable)
+                    "must be deleted first, because of changes to " + String.join(", ", immutable)
                             + (pods.isEmpty() ? "" : "; pods restart"),
                     pods);
         }
@@ -62,7 +61,7 @@ final class ObjectChanges {
         }
         Set<String> fields = was.differences(is);
         if (fields.equals(Set.of("metadata"))) {
-            return new ObjectChange(Effect.NONE, id, "labels or annotations");
+            return new ObjectChange(Effect.NONE, id, "labels or annotations change");
         }
         if (FILES.contains(id.kind()) && isOfTopics) {
             return new ObjectChange(Effect.DYNAMIC, id, "a Job applies it");
@@ -74,13 +73,13 @@ final class ObjectChanges {
         if (fields.remove("spec")) {
             fields.addAll(was.at("spec").differences(is.at("spec")));
         }
-        return new ObjectChange(Effect.DYNAMIC, id, String.join(", ", fields));
+        return new ObjectChange(Effect.DYNAMIC, id, "changes to " + String.join(", ", fields));
     }
 
     private static String size(Part was, Part is) {
         Part old = was.at("spec", "replicas");
         Part now = is.at("spec", "replicas");
-        return old.equals(now) ? "" : "from " + old.text() + " to " + now.text() + " pods, ";
+        return old.equals(now) ? "" : "scales from " + old.text() + " to " + now.text() + " pods, ";
     }
 
     /** A StatefulSet's controller begins with the last pod. That of a Deployment replaces one whose name nobody knows. */

@@ -74,8 +74,8 @@ public record Plan(String cluster, Delivery delivery, List<ObjectChange> objects
                 after,
                 Changes.note(
                         Effect.DYNAMIC,
-                        "This is a new cluster, since no manifests of it were"
-                                + " found. If it runs already, name its manifests with -Dkafka-k8s.before."));
+                        "No earlier manifests were found, so this plan is for a new cluster. If the"
+                                + " cluster already runs, pass its manifests with -Dkafka-k8s.before."));
     }
 
     /** Of a cluster whose description and manifests are gone. */
@@ -87,8 +87,8 @@ public record Plan(String cluster, Delivery delivery, List<ObjectChange> objects
                 Map.of(),
                 Changes.note(
                         Effect.ONE_WAY,
-                        "Its manifests are gone: tools that prune delete the whole cluster. Only its claims stay, unless they"
-                                + " are among the objects above."));
+                        "The manifests were removed, so GitOps tools that prune delete the whole"
+                                + " cluster. Only its volume claims remain, unless they are listed above."));
     }
 
     private static RenderedObjects objects(Map<String, String> files) {

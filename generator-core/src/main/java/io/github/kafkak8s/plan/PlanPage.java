@@ -27,14 +27,14 @@ public final class PlanPage {
                     .accepted()
                     .forEach(refusal -> text.append("> - Accepted: " + escaped(refusal.toString()) + "\n"));
         }
-        text.append("\n| Effect | Object | What |\n|---|---|---|\n");
+        text.append("\n| Effect | Object | Change |\n|---|---|---|\n");
         for (ObjectChange object : plan.objects()) {
             text.append("| " + object.effect() + " | " + object.object().kind() + " `"
                     + object.object().name() + "` | " + escaped(PlanText.what(object)) + " |\n");
         }
         List<String> notes = PlanText.notes(plan);
         if (!notes.isEmpty()) {
-            text.append("\nTo know:\n\n");
+            text.append("\nNotes:\n\n");
             notes.forEach(note -> text.append("- " + escaped(note) + "\n"));
         }
         if (!plan.steps().isEmpty()) {

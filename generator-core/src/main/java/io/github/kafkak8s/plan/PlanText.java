@@ -41,7 +41,7 @@ public final class PlanText {
                 + (pods == 0
                         ? ", no pod restarts."
                         : ", " + pods + (pods == 1 ? " pod restarts" : " pods restart") + " in about " + time
-                                + ", or more if replicas have much to catch up.");
+                                + ", or longer if replicas need time to catch up.");
     }
 
     static String what(ObjectChange object) {

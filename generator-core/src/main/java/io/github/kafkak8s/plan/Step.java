@@ -28,13 +28,14 @@ public record Step(String text, List<String> commands) {
         // GitOps tools apply what is committed.
         if (!plan.delivery().generate().isEmpty()) {
             steps.add(new Step(
-                    "Render the description, and commit it.",
+                    "Generate the files and commit them.",
                     List.of(plan.delivery().generate())));
         }
         List<Step> takenOver = findings(plan, Time.APPLYING);
         String apply = plan.delivery().isRelease()
-                ? "Upgrade the release. Its notes name its Jobs, which end in other letters than here."
-                : "Apply the manifests, or have your GitOps tool do it.";
+                ? "Upgrade the release. Its Jobs have different name suffixes"
+                        + " than in this plan; Helm's notes show the names."
+                : "Apply the manifests, or let your GitOps tool apply them.";
         steps.add(new Step(
                 Stream.concat(Stream.of(apply), takenOver.stream().map(Step::text))
                         .collect(Collectors.joining(" ")),
@@ -47,7 +48,7 @@ public record Step(String text, List<String> commands) {
                 .map(Step::watch)
                 .toList();
         if (!watched.isEmpty()) {
-            steps.add(new Step("Wait until all pods are as described, and their replicas in sync.", watched));
+            steps.add(new Step("Wait until all pods are updated and their replicas are in sync.", watched));
         }
         steps.addAll(findings(plan, Time.AFTERWARDS));
         return steps;

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ClaimSizesTest {
     private static final Claim TEN = claim(10);
     private static final String GROW = "Write Storage.claim(Size.gibibytes(20)).grownFrom(Size.gibibytes(10)).";
-    private static final String UNDO = "Accept it only if the StatefulSet that runs still has 10Gi.";
+    private static final String UNDO = "Accept this change only if the running StatefulSet still has 10Gi.";
 
     private static Claim claim(long gibibytes) {
         return Storage.claim(Size.gibibytes(gibibytes));
@@ -80,7 +80,7 @@ class ClaimSizesTest {
                         .refusals())
                 .singleElement()
                 .asString()
-                .startsWith("brokers.metadataStorage (claim-size:shop-broker): from 10Gi to 20Gi. ");
+                .startsWith("brokers.metadataStorage (claim-size:shop-broker): changes from 10Gi to 20Gi. ");
     }
 
     @Test
@@ -92,10 +92,10 @@ class ClaimSizesTest {
         assertThat(first.refusals()).isEmpty();
         assertThat(first.remedies())
                 .containsExactly(
-                        "claims of shop-broker: so far their size is the StatefulSet's. Take it over, this once:"
-                                + " kubectl apply --server-side --force-conflicts -k ., or helm upgrade --take-ownership, with Helm 4 also --server-side=true --force-conflicts."
-                                + " Their StorageClass must have allowVolumeExpansion: true. From now on, kubectl delete -k ."
-                                + " deletes them, with their data.");
+                        "The volume claims of shop-broker become part of the manifests. For this one update, use"
+                                + " kubectl apply --server-side --force-conflicts, or helm upgrade --take-ownership (with Helm"
+                                + " 4, add --server-side=true --force-conflicts). The StorageClass must have"
+                                + " allowVolumeExpansion: true. From now on, kubectl delete -k also deletes these claims and their data.");
         assertThat(second.refusals()).isEmpty();
         assertThat(second.remedies()).isEmpty();
     }
@@ -105,9 +105,10 @@ class ClaimSizesTest {
         assertThat(changes(with(TEN), with(TEN.storageClass("ssd"))).refusals())
                 .singleElement()
                 .hasToString(
-                        "brokers.storage (claim-size:shop-broker): from the default StorageClass to the StorageClass"
-                                + " ssd. Kubernetes does not update claim templates, and claims that exist stay as they are. Keep"
-                                + " it. For other disks, add a brokerPool(…) that has them, and move the replicas there with kafka-reassign-partitions.sh.");
+                        "brokers.storage (claim-size:shop-broker): changes from the default StorageClass to the StorageClass"
+                                + " ssd. Kubernetes does not update volume claim templates, so the existing claims would"
+                                + " not change. Keep the storage as it was. To use different disks, add a brokerPool(…)"
+                                + " with those disks, and move the replicas there with kafka-reassign-partitions.sh.");
     }
 
     /** A directory has no size that could grow. */

@@ -48,7 +48,8 @@ class CommittedTextTest {
 
         assertThat(changes.refusals()).extracting(Refusal::token).containsExactly("fewer-brokers:shop-broker:3");
         assertThat(changes.notes())
-                .contains(BROKERS + ": has the markers of a merge, so both sides are compared with the new rendering.");
+                .contains(BROKERS
+                        + ": contains merge conflict markers, so both sides are compared with the new manifests.");
     }
 
     @Test
@@ -109,7 +110,7 @@ class CommittedTextTest {
                 .asString()
                 .startsWith(
                         CONFIG + " (unreadable:shop-broker-config): The committed file has a facts.properties with an"
-                                + " empty cluster-id, so nobody knows");
+                                + " empty cluster-id. Without it, kafka-k8s cannot check");
     }
 
     /** Whether the records are safe, nobody can tell then. */
@@ -141,8 +142,9 @@ class CommittedTextTest {
 
         assertThat(Changes.between(committed, Generator.manifests(COMBINED)).refusals())
                 .singleElement()
-                .hasToString(BROKERS + " (unreadable:shop-broker): The committed file is missing or empty, so nobody"
-                        + " knows whether the cluster that runs keeps its records. Restore it from git.");
+                .hasToString(BROKERS
+                        + " (unreadable:shop-broker): The committed file is missing or empty. Without it, kafka-k8s"
+                        + " cannot check that the running cluster keeps its records. Restore the file from Git.");
     }
 
     /** Else, nobody would hear that clients are cut off. */
@@ -154,7 +156,8 @@ class CommittedTextTest {
                     .singleElement()
                     .asString()
                     .startsWith(file + " (unreadable:shop-b")
-                    .endsWith("so nobody knows whether the cluster that runs keeps its clients. Restore it from git.");
+                    .endsWith(". Without it, kafka-k8s cannot check that the running"
+                            + " cluster keeps its clients. Restore the file from Git.");
         }
     }
 
@@ -210,7 +213,7 @@ class CommittedTextTest {
                 .asString()
                 .startsWith(
                         CONTROLLERS + " (unreadable:shop-controller-config): The committed file has a start.sh whose"
-                                + " node ids or cluster id cannot be read, so nobody knows");
+                                + " node ids or cluster id cannot be read. Without it, kafka-k8s cannot check");
     }
 
     /** As older versions rendered them: what they said in scripts only. */

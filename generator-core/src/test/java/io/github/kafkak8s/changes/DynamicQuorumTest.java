@@ -36,7 +36,7 @@ class DynamicQuorumTest {
         assertThat(changes.refusals())
                 .singleElement()
                 .asString()
-                .startsWith("coordination.size (voters:shop-controller:5): from 3 to 5.")
+                .startsWith("coordination.size (voters:shop-controller:5): changes from 3 to 5.")
                 .endsWith(" describe | grep 'kraft.version.*FinalizedVersionLevel: 1'");
         assertThat(tokens(dynamic(3), dynamic(7))).containsExactly("voters:shop-controller:7");
         assertThat(tokens(dynamic(1), dynamic(3))).containsExactly("voters:shop-controller:3");
@@ -49,10 +49,10 @@ class DynamicQuorumTest {
         assertThat(tokens(dynamic(5), dynamic(3))).containsExactly("voters:shop-controller:3");
         assertThat(changes.remedies()).singleElement().asString().endsWith("{\"partition\":5}}}}'");
         assertThat(changes.notes())
-                .anyMatch(note -> note.startsWith("shop-controller: let them restart.\n    kubectl patch")
+                .anyMatch(note -> note.startsWith("shop-controller: resume the rolling update.\n    kubectl patch")
                         && note.contains("{\"partition\":0}"));
         assertThat(changes.notes())
-                .contains("shop-controller: once shop-controller-4 has stopped, take its vote.\n"
+                .contains("shop-controller: once shop-controller-4 has stopped, remove it from the quorum.\n"
                         + "    kubectl wait -n kafka pod/shop-controller-4 --for=delete --timeout=10m\n"
                         + "    " + DESCRIBE + "remove-controller --controller-id 1004 --controller-directory-id \"$("
                         + DESCRIBE + "describe --replication | awk '$1 == 1004 { print $2 }')\"")

@@ -36,7 +36,7 @@ class FactChangesTest {
                         text -> assertThat(text).startsWith("brokers.claimRetention ("),
                         text -> assertThat(text)
                                 .startsWith("brokers.config (")
-                                .contains(": from none to rsm.config.prefix=a. "));
+                                .contains(": changes from none to rsm.config.prefix=a. "));
     }
 
     private static String refusal(KafkaCluster before, KafkaCluster after) {

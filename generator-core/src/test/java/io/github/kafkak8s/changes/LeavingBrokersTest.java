@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.kafkak8s.model.Brokers;
 import io.github.kafkak8s.model.KafkaCluster;
+import io.github.kafkak8s.model.placement.Rack;
+import io.github.kafkak8s.model.pod.Image;
 import io.github.kafkak8s.model.unit.Size;
 import org.junit.jupiter.api.Test;
 
@@ -24,8 +26,8 @@ class LeavingBrokersTest {
         assertThat(announced.notes())
                 .singleElement()
                 .asString()
-                .startsWith(
-                        "A Job moves all replicas away from brokers 3 and 4. When it is complete, describe fewer brokers.")
+                .startsWith("A Job moves all replicas away from brokers 3 and 4. When"
+                        + " the Job has completed, reduce the number of brokers.")
                 .containsPattern("job/shop-replicas-[0-9a-f]{8} --for=condition=complete --timeout=1m ");
     }
 
@@ -38,7 +40,7 @@ class LeavingBrokersTest {
                 .satisfiesExactly(
                         only -> assertThat(only)
                                 .startsWith(
-                                        "shop-broker: brokers 3 and 4 go. Apply this only when all replicas have moved"),
+                                        "shop-broker: brokers 3 and 4 will be removed. Before you apply this change, wait for the Job"),
                         job -> assertThat(job).startsWith("The Job that moves replicas runs only once."));
         assertThat(tokens(FIVE, BALANCED)).containsExactly("fewer-brokers:shop-broker:3");
         assertThat(tokens(BALANCED.brokers(Brokers.of(5).leaving(1)), BALANCED))
@@ -62,13 +64,38 @@ class LeavingBrokersTest {
                 .noneMatch(note -> note.contains("kafka-reassign-partitions"));
     }
 
+    @Test
+    void withoutAJobNewBrokersNameTheOption() {
+        assertThat(changes(DEDICATED, DEDICATED.brokers(Brokers.of(5))).notes())
+                .singleElement()
+                .asString()
+                .startsWith("shop-broker: brokers 3 and 4 will receive only new topics. To move"
+                        + " existing replicas there, add provisioning(p ->"
+                        + " p.rebalancing(Size.mebibytes(50))) or use kafka-reassign-partitions.sh;"
+                        + " see docs/scaling.md.");
+    }
+
+    /** A rack does not change the name of the Job, so it does not run by itself. */
+    @Test
+    void aRackNeedsAJobAfterTheRestart() {
+        Brokers racked = Brokers.of(3).rack(Rack.ofZone(Image.of("registry.example.com/kubectl:1.34.0")));
+        Changes balanced = changes(BALANCED, BALANCED.brokers(racked));
+
+        assertThat(changes(DEDICATED, DEDICATED.brokers(racked)).notes())
+                .anyMatch(note -> note.contains("p.rebalancing(Size.mebibytes(50))) once all brokers have restarted"));
+        assertThat(balanced.remedies()).isEmpty();
+        assertThat(balanced.notes())
+                .anyMatch(note ->
+                        note.matches(".*delete the Job shop-replicas-[0-9a-f]{8} and apply the manifests again."));
+    }
+
     /** Without it, nobody removes the limits for replicas that it was moving. */
     @Test
     void theJobEndsBeforeItsDescriptionGoes() {
         assertThat(changes(BALANCED, DEDICATED).remedies())
                 .singleElement()
                 .asString()
-                .startsWith("Let the Job that moves replicas end")
+                .startsWith("Wait for the Job that moves replicas to finish")
                 .containsPattern("job/shop-replicas-[0-9a-f]{8} --for=condition=complete --timeout=1m ");
         assertThat(changes(LEAVING, DEDICATED.brokers(Brokers.of(5))).remedies())
                 .singleElement()
@@ -95,7 +122,7 @@ class LeavingBrokersTest {
         assertThat(gone.refusals()).isEmpty();
         // The Job waits for their pods to stop, so that they go first.
         assertThat(gone.remedies())
-                .anyMatch(remedy -> remedy.startsWith("shop-broker-hot: brokers 100 and 101 go."))
+                .anyMatch(remedy -> remedy.startsWith("shop-broker-hot: brokers 100 and 101 will be removed."))
                 .anyMatch(remedy -> remedy.endsWith("instance=shop,app.kubernetes.io/component=broker-hot"));
         assertThat(gone.notes()).noneMatch(note -> note.contains("unregister"));
     }

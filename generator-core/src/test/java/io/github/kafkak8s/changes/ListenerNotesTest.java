@@ -50,16 +50,17 @@ class ListenerNotesTest {
         assertThat(Changes.between(older, Generator.manifests(before)).notes())
                 .noneMatch(note -> note.contains("Gateway"));
         assertThat(notes(before, outside(Access.gateway("other", "example.com"))))
-                .anyMatch(note -> note.endsWith("belong to another Gateway now, to which the names in DNS must lead."));
+                .anyMatch(note ->
+                        note.endsWith("now belong to a different Gateway. Point their DNS names to that Gateway."));
     }
 
     /** Only the name of its port changes. */
     @Test
     void aListenerWithAnotherName() {
         assertThat(notes(DEDICATED, DEDICATED.listeners(Listener.plaintext("main", 9092))))
-                .contains(
-                        "shop-broker, listener client: has another name. Its clients go on, but new ones wait at Services until"
-                                + " a broker has restarted.");
+                .contains("shop-broker, listener client: is renamed. Connected clients are not"
+                        + " affected, but new clients cannot connect through a Service until"
+                        + " a broker has restarted.");
     }
 
     /** The policies of both have other ports for the same peers. */
@@ -79,7 +80,7 @@ class ListenerNotesTest {
                         .contains(
                                 "9094 PLAINTEXT",
                                 "Keep inherited(…) as it was until the cluster has TLS.",
-                                "Or stop all pods at once"));
+                                "prints the steps to stop all pods at once"));
     }
 
     /** While brokers restart one after another, some log in, and others take this for a broken request. */
@@ -125,8 +126,9 @@ class ListenerNotesTest {
                 SECURED.listeners(Listener.mutualTls("jobs", 9095).certificates(Certificates.issuedBy("others")));
 
         assertThat(changes(jobs, other).remedies())
-                .anyMatch(note -> note.startsWith("shop-broker, listener jobs: clients need"));
-        assertThat(notes(other, another)).anyMatch(note -> note.startsWith("shop-tls-jobs: another issuer signs now."));
+                .anyMatch(note -> note.startsWith("shop-broker, listener jobs: clients now need"));
+        assertThat(notes(other, another))
+                .anyMatch(note -> note.startsWith("shop-tls-jobs: the certificate issuer changes."));
     }
 
     @Test
@@ -135,15 +137,15 @@ class ListenerNotesTest {
         KafkaCluster open = SECURED.networking(n -> n.networkPolicies(false));
 
         assertThat(notes(outside(Access.gateway("edge", "example.com")), outside(Access.gateway("new", "example.com"))))
-                .anyMatch(note -> note.contains("belong to another Gateway now"));
+                .anyMatch(note -> note.contains("now belong to a different Gateway"));
         assertThat(notes(open.listeners(balanced.peers(NetworkPeer.cidr("10.0.0.0/8"))), open.listeners(balanced)))
-                .anyMatch(note -> note.endsWith("let in other addresses than before."));
+                .anyMatch(note -> note.endsWith("the allowed client addresses change."));
     }
 
     /** Whoever accepts it follows the steps: a rolling update would stop the cluster for good. */
     @Test
     void podsThatDoNotUnderstandEachOtherStopTogether() {
-        String stop = "Stop all pods together, since those before and after this change cannot work with each other.\n"
+        String stop = "Stop all pods at once, because old and new pods cannot work with each other.\n"
                 + "    kubectl delete statefulset --cascade=orphan -n kafka --ignore-not-found shop-broker shop-controller\n"
                 + "    kubectl delete pod -n kafka --ignore-not-found shop-broker-0 shop-broker-1 shop-broker-2 shop-controller-0"
                 + " shop-controller-1 shop-controller-2";
@@ -155,16 +157,16 @@ class ListenerNotesTest {
         assertThat(changes(COMBINED, COMBINED.brokers(COMBINED.brokers().serviceName("kafka")))
                         .remedies())
                 .satisfiesExactly(
-                        first -> assertThat(first).startsWith("service shop-broker-headless"),
+                        first -> assertThat(first).startsWith("Service shop-broker-headless"),
                         second -> assertThat(second)
                                 .startsWith("StatefulSet shop-broker: Kubernetes does not update serviceName"),
-                        last -> assertThat(last).startsWith("Stop all pods together"));
+                        last -> assertThat(last).startsWith("Stop all pods at once"));
         // Pods that start with the old issuer's certificates cannot change to the new ones.
         assertThat(changes(SECURED, SECURED.security(s -> s.certificates(Certificates.issuedBy("other"))))
                         .remedies())
                 .singleElement()
                 .asString()
-                .startsWith("Unless the same CA signs both certificates, stop all pods together")
+                .startsWith("Unless the same CA signs both certificates, stop all pods at once")
                 .endsWith("\n    kubectl delete certificate,secret -n kafka --ignore-not-found shop-tls");
     }
 
@@ -185,8 +187,8 @@ class ListenerNotesTest {
         assertThat(changes(own, own.brokers(Brokers.of(5))).remedies()).isEmpty();
         assertThat(changes(own, more.apply(own)).remedies())
                 .containsExactly("Secret own: its certificate must also be valid for *.example.com,"
-                        + " *.shop-broker-bulk-headless.kafka.svc.cluster.local. Otherwise nobody connects there, and other"
-                        + " brokers copy nothing from new ones.");
+                        + " *.shop-broker-bulk-headless.kafka.svc.cluster.local. Otherwise, clients cannot"
+                        + " connect to these hosts, and brokers cannot replicate from new brokers.");
         assertThat(changes(SECURED, more.apply(SECURED)).remedies()).isEmpty();
     }
 
@@ -197,7 +199,10 @@ class ListenerNotesTest {
         assertThat(changes(offered, SECURED).refusals())
                 .singleElement()
                 .asString()
-                .contains("Take the step between them first: step(TlsStep.USED).");
+                .contains(
+                        "changes from pods that need 9091 PLAINTEXT, 9093 PLAINTEXT"
+                                + " to pods without 9091 PLAINTEXT, 9093 PLAINTEXT.",
+                        "Apply step(TlsStep.USED) first.");
     }
 
     @Test
@@ -205,15 +210,15 @@ class ListenerNotesTest {
         KafkaCluster open = ENCRYPTED.security(s -> s.acls(false));
 
         assertThat(notes(open, SECURED))
-                .anyMatch(note -> note.startsWith("ACLs hold for all clients now")
-                        && note.contains("Until then, Kafka takes no ACLs: first apply this"));
+                .anyMatch(note -> note.startsWith("ACLs now apply to all clients")
+                        && note.contains("You cannot create ACLs before this change, so apply it"));
         assertThat(notes(SECURED.security(s -> s.step(TlsStep.USED)), SECURED))
-                .anyMatch(note -> note.endsWith("User:ANONYMOUS. Add their ACLs before you apply."));
+                .anyMatch(note -> note.endsWith("User:ANONYMOUS. Create the ACLs before you apply this change."));
         assertThat(notes(SECURED, SECURED.security(s -> s.step(TlsStep.USED))))
-                .anyMatch(note -> note.startsWith("ACLs do not hold for clients without TLS now"));
-        assertThat(notes(SECURED, open)).anyMatch(note -> note.startsWith("There are no ACLs now: everybody"));
+                .anyMatch(note -> note.startsWith("ACLs no longer apply to clients without TLS"));
+        assertThat(notes(SECURED, open)).anyMatch(note -> note.startsWith("ACLs are now turned off. Any client"));
         assertThat(notes(SECURED, SECURED.security(s -> s.superUsers("admins"))))
-                .contains("User:ops: may do only what ACLs allow now.");
+                .contains("ACLs now restrict these former super users: User:ops.");
         assertThat(notes(SECURED, SECURED.security(s -> s.superUsers("ops", "admins"))))
                 .noneMatch(note -> note.contains("ACLs"));
     }
@@ -227,7 +232,7 @@ class ListenerNotesTest {
 
         assertThat(changes(before, renamed).remedies())
                 .contains(
-                        "Kubernetes refuses node ports that other Services still have: delete those first.\n"
+                        "Kubernetes rejects a node port that another Service still uses. Delete the old Services first.\n"
                                 + "    kubectl delete service -n kafka shop-broker-0-public shop-broker-1-public shop-broker-2-public");
         assertThat(changes(before, outside(Access.nodePorts("nodes.example.com", 30200)))
                         .remedies())

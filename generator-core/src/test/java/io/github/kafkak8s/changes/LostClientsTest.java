@@ -52,8 +52,9 @@ class LostClientsTest {
     @Test
     void everyoneCouldConnectAndNowOnlyTheNamespaceCan() {
         assertThat(refusal(OPEN, DEDICATED))
-                .isEqualTo("listeners[client].peers (" + TOKEN + "): from everyone to clients of the namespace kafka."
-                        + " Clients of other namespaces are cut off at once. To keep them, use"
+                .isEqualTo("listeners[client].peers (" + TOKEN
+                        + "): changes from everyone to clients in the namespace kafka."
+                        + " Clients in other namespaces would be cut off immediately. To keep them, use"
                         + " .listeners(Listener.plaintext(\"client\", 9092).anyPeer()).");
     }
 
@@ -61,12 +62,12 @@ class LostClientsTest {
     void otherPeersThanBefore() {
         assertThat(refusal(
                         to(NetworkPeer.namespace("a"), NetworkPeer.pods("app", "x")), to(NetworkPeer.namespace("b"))))
-                .contains(
-                        "Clients of the namespace a, with the labels app=x of the namespace kafka are cut off at once.")
+                .contains("Clients in the namespace a and clients with the labels app=x"
+                        + " in the namespace kafka would be cut off immediately.")
                 .endsWith("use .listeners(Listener.plaintext(\"client\", 9092).peers(NetworkPeer.namespace(\"b\"),"
                         + " NetworkPeer.namespace(\"a\"), NetworkPeer.ownNamespace().podLabel(\"app\", \"x\"))).");
         assertThat(refusal(to(NetworkPeer.cidr("10.0.0.0/8")), to(NetworkPeer.cidr("10.1.0.0/16"))))
-                .contains("Clients with addresses in 10.0.0.0/8 are cut off");
+                .contains("Clients with addresses in 10.0.0.0/8 would be cut off");
     }
 
     @Test
@@ -79,9 +80,9 @@ class LostClientsTest {
                         .audience("kafka"));
 
         assertThat(refusal(SECURED.listeners(PUBLIC), SECURED.listeners(tokens)))
-                .endsWith(
-                        "from SCRAM-SHA-512 to OAUTHBEARER. Clients that log in otherwise are cut off. Keep the listener until no"
-                                + " client uses it, and add another one for the new login.");
+                .endsWith("from SCRAM-SHA-512 to OAUTHBEARER. Clients that use a removed"
+                        + " SASL mechanism would be cut off. Keep the listener until no"
+                        + " client uses it, and add a second listener for the new mechanism.");
         assertThat(refusal(SECURED.listeners(CLIENT, tokens), SECURED.listeners(CLIENT)))
                 .endsWith("Keep Listener.oauth(\"public\", 9094, …) in listeners(…) until no client uses it.");
     }
@@ -97,7 +98,7 @@ class LostClientsTest {
         assertKept(to(NetworkPeer.ownNamespace()), to(NetworkPeer.namespace("kafka")));
         assertKept(to(NetworkPeer.cidr("10.1.0.0/16")), to(NetworkPeer.cidr("10.0.0.0/8")));
         assertKept(to(NetworkPeer.cidr("2001:db8:1::/48")), to(NetworkPeer.cidr("2001:db8::/32")));
-        assertThat(changes(DEDICATED, OPEN).notes()).contains("shop-broker, port client: everyone may connect now.");
+        assertThat(changes(DEDICATED, OPEN).notes()).contains("shop-broker, port client: all clients may now connect.");
         assertKept(DEDICATED, OPEN);
     }
 
@@ -110,13 +111,12 @@ class LostClientsTest {
 
         assertThat(changes.refusals()).isEmpty();
         assertThat(changes.remedies())
-                .containsExactly(
-                        "shop-broker, port client: clients of the namespace a may be cut off. Check that clients of"
-                                + " namespaces with the labels team=shop are all who connect.");
+                .containsExactly("shop-broker, port client: clients in the namespace a may be cut off. Check that"
+                        + " only clients in namespaces with the labels team=shop need to connect.");
         assertThat(changes(OPEN, to(NetworkPeer.anyNamespace())).remedies())
                 .singleElement()
                 .asString()
-                .contains("clients outside of the Kubernetes cluster may be cut off");
+                .contains("clients outside the Kubernetes cluster may be cut off");
     }
 
     @Test
@@ -147,11 +147,11 @@ class LostClientsTest {
         Listener batch = Listener.plaintext("batch", 9096);
 
         assertThat(refusal(to(CLIENT, batch), DEDICATED))
-                .isEqualTo(
-                        "listeners[batch] (clients:shop-broker:batch): from 9096 PLAINTEXT to no listener. Its clients are cut"
-                                + " off. Keep Listener.plaintext(\"batch\", 9096) in listeners(…) until no client uses it.");
+                .isEqualTo("listeners[batch] (clients:shop-broker:batch): changes from 9096"
+                        + " PLAINTEXT to no listener. Its clients would be cut off. Keep"
+                        + " Listener.plaintext(\"batch\", 9096) in listeners(…) until no client uses it.");
         assertThat(refusal(DEDICATED, to(Listener.plaintext("client", 9099))))
-                .contains("from 9092 PLAINTEXT to 9099 PLAINTEXT.", "give the new one another name and port.");
+                .contains("from 9092 PLAINTEXT to 9099 PLAINTEXT.", "give the new listener a different name and port.");
         assertThat(tokens(DEDICATED, to(Listener.plaintext("main", 9092)))).isEmpty();
         assertThat(tokens(DEDICATED, to(CLIENT, batch))).isEmpty();
     }
@@ -168,7 +168,8 @@ class LostClientsTest {
         KafkaCluster nobody = DEDICATED.companions(KafbatUi.login("ui"));
 
         assertThat(refusal(shop, nobody))
-                .contains("Clients of the namespace shop are cut off at once. To keep them, add them to its peers(…).");
+                .contains("Clients in the namespace shop would be cut off immediately."
+                        + " To keep them, add them to the companion's peers(…).");
         assertKept(nobody, shop);
     }
 
@@ -196,7 +197,8 @@ class LostClientsTest {
                         .refusals())
                 .singleElement()
                 .asString()
-                .contains("to names inside the Kubernetes cluster. Clients outside are cut off");
+                .contains(
+                        "to names inside the Kubernetes cluster. External clients that use the old addresses would be cut off");
         assertThat(tokens(
                         outside(Access.nodePorts("nodes.example.com", 30100)),
                         outside(Access.nodePorts("nodes.example.com", 30200))))
@@ -212,8 +214,9 @@ class LostClientsTest {
         KafkaCluster renamed = DEDICATED.networking(n -> n.bootstrapService("kafka"));
 
         assertThat(refusal(DEDICATED, renamed))
-                .startsWith("networking.bootstrapService (clients:shop-bootstrap): from shop-bootstrap to kafka.")
-                .endsWith("Keep it: .networking(n -> n.bootstrapService(\"shop-bootstrap\")).");
+                .startsWith(
+                        "networking.bootstrapService (clients:shop-bootstrap): changes from shop-bootstrap to kafka.")
+                .endsWith("To keep the name, use .networking(n -> n.bootstrapService(\"shop-bootstrap\")).");
         assertThat(tokens(
                         outside(Access.loadBalancers("example.com")),
                         outside(Access.loadBalancers("example.com")).networking(n -> n.bootstrapService("kafka"))))
@@ -230,7 +233,7 @@ class LostClientsTest {
         assertThat(Changes.between(before, Generator.manifests(DEDICATED)).refusals())
                 .singleElement()
                 .asString()
-                .contains("(clients:shop-bootstrap): from LoadBalancer to ClusterIP. Clients outside");
+                .contains("(clients:shop-bootstrap): changes from LoadBalancer to ClusterIP. External clients");
         assertThat(Changes.between(Generator.manifests(DEDICATED), before).refusals())
                 .isEmpty();
     }

@@ -45,7 +45,8 @@ class MigrationChangeTest {
 
     @Test
     void onlyWhatTheStepIsAboutRestarts() {
-        assertThat(changes(ZOOKEEPER, in(Phase.CONTROLLERS)).notes()).noneMatch(note -> note.contains("restart,"));
+        assertThat(changes(ZOOKEEPER, in(Phase.CONTROLLERS)).notes())
+                .noneMatch(note -> note.contains("because of changes to"));
         assertThat(changes(in(Phase.CONTROLLERS), in(Phase.DUAL_WRITE)).notes())
                 .anyMatch(note -> note.startsWith("shop-broker: its 3 pods restart"))
                 .noneMatch(note -> note.startsWith("shop-controller: its"));

@@ -22,9 +22,9 @@ import org.junit.jupiter.api.Test;
 
 /** What is worth knowing before the manifests are applied. */
 class NotesTest {
-    private static final String COPIES =
-            " Topics need 3 copies for it, internal ones too: those with 2 refuse acks=all while one of their brokers"
-                    + " restarts. Keep minInsyncReplicas(1) until those that exist have them.";
+    private static final String COPIES = " Topics with 2 replicas then reject writes with acks=all while one"
+            + " of their brokers restarts. Keep minInsyncReplicas(1) until all"
+            + " existing topics, including internal ones, have 3 replicas.";
 
     private static List<String> notes(KafkaCluster before, KafkaCluster after) {
         return changes(before, after).notes();
@@ -36,9 +36,12 @@ class NotesTest {
                 Brokers.of(3).config(c -> c.set("num.io.threads", "16")).label("team", "a"));
 
         assertThat(notes(DEDICATED, busier))
-                .contains(
-                        "shop-broker: its 3 pods restart, one after another, because of server.properties (num.io.threads),"
-                                + " the label team.");
+                .contains("shop-broker: its 3 pods restart one after another, because"
+                        + " of changes to server.properties (num.io.threads),"
+                        + " the label team.");
+        assertThat(notes(DEDICATED, DEDICATED.brokers(Brokers.of(3).env("TZ", "UTC"))))
+                .containsExactly("shop-broker: its 3 pods restart one after another, because of"
+                        + " changes to the container kafka (environment variables).");
     }
 
     /** Kubernetes evicts no pod that two budgets select, and a policy that stays keeps closing ports. */
@@ -48,13 +51,15 @@ class NotesTest {
 
         assertThat(notes(DEDICATED, DEDICATED.disruptionBudgets(false)))
                 .containsExactly(
-                        "PodDisruptionBudget shop-broker: kubectl apply leaves it as it is. This ends it.\n"
+                        "PodDisruptionBudget shop-broker: is no longer in the manifests,"
+                                + " but kubectl apply does not remove it. Delete it yourself.\n"
                                 + "    kubectl delete poddisruptionbudget -n kafka shop-broker",
-                        "PodDisruptionBudget shop-controller: kubectl apply leaves it as it is. This ends it.\n"
+                        "PodDisruptionBudget shop-controller: is no longer in the manifests,"
+                                + " but kubectl apply does not remove it. Delete it yourself.\n"
                                 + "    kubectl delete poddisruptionbudget -n kafka shop-controller");
         assertThat(notes(DEDICATED, DEDICATED.networking(n -> n.networkPolicies(false))))
                 .anyMatch(note -> note.endsWith("kubectl delete networkpolicy -n kafka shop-broker"));
-        assertThat(notes(pools, DEDICATED)).noneMatch(note -> note.contains("This ends it."));
+        assertThat(notes(pools, DEDICATED)).noneMatch(note -> note.contains("Delete it yourself."));
     }
 
     /** The pods of a removed set are gone when the command is due, and its claims hold the old node ids. */
@@ -73,9 +78,8 @@ class NotesTest {
         KafkaCluster before = DEDICATED.brokers(Brokers.of(3).storage(Storage.emptyDir()));
 
         assertThat(notes(before, before.logLevel(LogLevel.DEBUG)))
-                .contains(
-                        "shop-broker: its data is in emptyDirs, which go with their pods: each pod copies it again from the"
-                                + " others.");
+                .contains("shop-broker: its data is in emptyDirs, which are deleted with their"
+                        + " pods, so each restarted pod copies the data from the other pods.");
     }
 
     /** Before anybody applies it, and at level WARN. */
@@ -89,11 +93,11 @@ class NotesTest {
         assertThat(changes(one, one.logLevel(LogLevel.DEBUG)).others())
                 .anyMatch(finding -> finding.effect() == Effect.ONE_WAY
                         && finding.time() == Time.FIRST
-                        && finding.text().contains("all records are gone then."));
+                        && finding.text().contains("you lose all records."));
         assertThat(changes(three, three.logLevel(LogLevel.DEBUG)).remedies())
                 .singleElement()
                 .asString()
-                .contains("all records of topics with a replication factor of 1 are gone then");
+                .contains("you lose all records of topics with one replica");
     }
 
     @Test
@@ -119,14 +123,14 @@ class NotesTest {
         KafkaCluster one = DEDICATED.brokers(Brokers.of(1));
 
         assertThat(notes(one, DEDICATED))
-                .contains("min.insync.replicas from 1 to 2." + COPIES
-                        + " A cluster that was first started with Kafka 4.1 or newer, or whose features were upgraded to it,"
-                        + " keeps its first value until you run:"
+                .contains("min.insync.replicas changes from 1 to 2." + COPIES
+                        + " If the cluster was created with Kafka 4.1 or newer, or its features were"
+                        + " upgraded to that level, it keeps the original value. To change the value, run:"
                         + " kubectl exec -n kafka shop-broker-0 -c kafka --"
                         + " /opt/kafka/bin/kafka-configs.sh --bootstrap-server localhost:9091 --alter --entity-type brokers"
                         + " --entity-default --add-config min.insync.replicas=2");
         assertThat(notes(one.version(KafkaVersion.V3_9_1), DEDICATED.version(KafkaVersion.V3_9_1)))
-                .contains("min.insync.replicas from 1 to 2." + COPIES);
+                .contains("min.insync.replicas changes from 1 to 2." + COPIES);
         assertThat(notes(DEDICATED.version(KafkaVersion.V3_9_1), one.version(KafkaVersion.V3_9_1)))
                 .noneMatch(note -> note.startsWith("min.insync.replicas"));
     }
@@ -134,12 +138,13 @@ class NotesTest {
     @Test
     void newBrokersAreEmptyAndOldTopicsKeepTheirCopies() {
         assertThat(notes(DEDICATED.brokers(Brokers.of(1)), DEDICATED))
-                .contains(
-                        "shop-broker: brokers 1 and 2 are new and get new topics only. Move partitions that exist with"
-                                + " kafka-reassign-partitions.sh. If they had left before, they get none until you delete their setting"
-                                + " cordoned.log.dirs.")
-                .anyMatch(note -> note.startsWith("default.replication.factor from 1 to 3")
-                        && note.endsWith("for new topics only. Those that exist, internal ones too, keep theirs."));
+                .contains("shop-broker: brokers 1 and 2 will receive only new topics. To move existing replicas"
+                        + " there, add provisioning(p -> p.rebalancing(Size.mebibytes(50))) or use"
+                        + " kafka-reassign-partitions.sh; see docs/scaling.md. If you emptied a broker with the"
+                        + " same id earlier, delete its setting cordoned.log.dirs, or it receives no replicas.")
+                .anyMatch(note -> note.startsWith(
+                                "These changes apply only to new topics: default.replication.factor from 1 to 3")
+                        && note.endsWith(". Existing topics, including internal ones, do not change."));
     }
 
     @Test
@@ -156,8 +161,9 @@ class NotesTest {
                 .config(c -> c.set("log.retention.bytes", "1073741824").set("log.cleanup.policy", "compact,delete")));
 
         assertThat(notes(DEDICATED, less))
-                .anyMatch(note -> note.contains("all but the newest 1073741824 bytes are deleted"))
-                .anyMatch(note -> note.startsWith("shop-broker: log.cleanup.policy: of each key"));
+                .anyMatch(note -> note.contains("all but the newest 1073741824 bytes of each partition are deleted"))
+                .anyMatch(note -> note.startsWith(
+                        "shop-broker: with the new log.cleanup.policy, all but the newest record of each key"));
         assertThat(notes(less, DEDICATED)).noneMatch(note -> note.contains("are deleted"));
     }
 
@@ -167,7 +173,7 @@ class NotesTest {
 
         assertThat(notes(compact, compact.brokers(compact.brokers().config(c -> c.set("log.retention.hours", "1")))))
                 .noneMatch(note -> note.contains("are deleted"));
-        assertThat(notes(compact, DEDICATED)).anyMatch(note -> note.contains("also the newest of their key"));
+        assertThat(notes(compact, DEDICATED)).anyMatch(note -> note.contains("even the newest record of a key"));
         assertThat(notes(DEDICATED, DEDICATED.logLevel(LogLevel.DEBUG)))
                 .noneMatch(note -> note.contains("log.cleanup.policy"));
     }
@@ -179,8 +185,9 @@ class NotesTest {
         assertThat(notes(
                         DEDICATED.brokerPool("hot", pool),
                         DEDICATED.brokerPool("hot", pool.config(c -> c.logRetention(Duration.ofHours(3))))))
-                .anyMatch(note -> note.startsWith("shop-broker-hot: log.retention: records older than 3 hours"))
-                .noneMatch(note -> note.startsWith("shop-broker: log.retention"));
+                .anyMatch(note ->
+                        note.startsWith("shop-broker-hot: with the new log.retention, records older than 3 hours"))
+                .noneMatch(note -> note.startsWith("shop-broker: with the new log.retention"));
     }
 
     @Test
@@ -189,30 +196,31 @@ class NotesTest {
                 .config(c -> c.set("unclean.leader.election.enable", "true").set("offsets.retention.minutes", "60")));
 
         assertThat(notes(DEDICATED, lossy))
-                .anyMatch(note -> note.startsWith("shop-broker: unclean.leader.election.enable: "))
-                .anyMatch(note -> note.contains("groups without members for 60 minutes lose their offsets"));
+                .anyMatch(note -> note.startsWith("shop-broker: with unclean.leader.election.enable, "))
+                .anyMatch(note -> note.contains("groups lose their offsets after 60 minutes without members"));
         assertThat(notes(lossy, DEDICATED)).noneMatch(note -> note.contains("lose"));
     }
 
     @Test
     void servicesOfOldNamesAreNeededForAWhile() {
         assertThat(notes(DEDICATED, DEDICATED.brokers(Brokers.of(3).serviceName("kafka"))))
-                .filteredOn(note -> note.startsWith("service "))
+                .filteredOn(note -> note.startsWith("Service "))
                 .singleElement()
                 .asString()
-                .startsWith("service shop-broker-headless: pods that have not restarted need it");
+                .startsWith("Service shop-broker-headless: pods that have not restarted need it");
         assertThat(notes(DEDICATED, DEDICATED.networking(n -> n.bootstrapService("kafka"))))
-                .filteredOn(note -> note.startsWith("service "))
+                .filteredOn(note -> note.startsWith("Service "))
                 .singleElement()
                 .asString()
-                .contains("clients lose this name");
+                .contains("clients may still connect to this name");
         Listener outside = Listener.scram("public", 9094).access(Access.loadBalancers("example.com"));
         KafkaCluster secured = DEDICATED
                 .security(s -> s.certificates(Certificates.issuedBy("ca")))
                 .listeners(outside);
         assertThat(notes(secured.brokers(Brokers.of(4)), secured))
-                .contains("Services without a broker, or without its port: kubectl apply leaves them.\n"
-                        + "    kubectl delete service -n kafka shop-broker-3-public");
+                .contains(
+                        "Delete the Services whose broker or port was removed, because kubectl apply leaves them in place.\n"
+                                + "    kubectl delete service -n kafka shop-broker-3-public");
     }
 
     @Test
@@ -228,7 +236,7 @@ class NotesTest {
     @Test
     void aNewerKafkaHasOtherDefaults() {
         assertThat(notes(DEDICATED.version(KafkaVersion.V3_9_1), DEDICATED.version(KafkaVersion.V4_3_1)))
-                .anyMatch(note -> note.startsWith("Kafka 4.3.1 has other defaults: ")
+                .anyMatch(note -> note.startsWith("Kafka 4.3.1 changes these defaults: ")
                         && note.contains("log.message.timestamp.after.max.ms from 9223372036854775807 to 3600000"));
     }
 
@@ -238,8 +246,7 @@ class NotesTest {
                 ZOOKEEPER.brokers(Brokers.of(3).config(c -> c.set("inter.broker.protocol.version", "3.5")));
 
         assertThat(notes(before, ZOOKEEPER))
-                .contains(
-                        "shop-broker: inter.broker.protocol.version from 3.5 to that of Kafka 3.9.1. From then on, an older"
-                                + " Kafka does not start on this data.");
+                .contains("shop-broker: inter.broker.protocol.version changes from 3.5 to the default of"
+                        + " Kafka 3.9.1. After that, older Kafka versions cannot start with this data.");
     }
 }

@@ -141,7 +141,7 @@ class RefusalsTest {
         assertThat(changes(COMBINED, DEDICATED).refusals())
                 .singleElement()
                 .asString()
-                .contains("from brokers that are controllers to dedicated controllers. ");
+                .contains("changes from combined mode to dedicated controllers. ");
     }
 
     @ParameterizedTest
@@ -189,7 +189,8 @@ class RefusalsTest {
         assertThat(renamed.refusals())
                 .singleElement()
                 .asString()
-                .contains("Both have brokers 100 and 101", "with another firstNodeId for the new one");
+                .contains(
+                        "Both StatefulSets contain brokers 100 and 101", "add a pool with a different firstNodeId(…)");
         assertThat(renamed.notes()).noneMatch(note -> note.contains("unregister"));
     }
 
@@ -233,12 +234,14 @@ class RefusalsTest {
                         .refusals())
                 .singleElement()
                 .asString()
-                .contains("may be another ensemble", "Accept it only if these are other names of the same one.");
+                .contains(
+                        "may be a different ensemble",
+                        "Accept this change only if the new names point to the same ensemble.");
         assertThat(changes(before, ZOOKEEPER.coordination(ZooKeeper.external("zk-0:2181/b")))
                         .refusals())
                 .singleElement()
                 .asString()
-                .contains("The new one knows no topic");
+                .contains("The cluster would lose the metadata of all topics");
     }
 
     @Test
@@ -246,14 +249,44 @@ class RefusalsTest {
         assertThat(changes(COMBINED.brokers(Brokers.of(1)), COMBINED).refusals())
                 .singleElement()
                 .asString()
-                .startsWith("brokers.count (voters:shop-broker:3): from 1 to 3. ")
-                .endsWith(" Keep Brokers.of(1). More brokers, without a vote, are a brokerPool(…).");
+                .startsWith("brokers.count (voters:shop-broker:3): changes from 1 to 3. ")
+                .endsWith(" Keep Brokers.of(1). To add brokers, use brokerPool(…).");
         assertThat(changes(DEDICATED, DEDICATED.coordination(KRaft.dedicated(5)))
                         .refusals())
                 .singleElement()
                 .asString()
-                .startsWith("coordination.size (voters:shop-controller:5): from 3 to 5. ")
-                .endsWith(" Keep KRaft.dedicated(3), or first apply dynamicQuorum() alone.");
+                .startsWith("coordination.size (voters:shop-controller:5): changes from 3 to 5. ")
+                .endsWith(" Keep KRaft.dedicated(3), or first apply dynamicQuorum() in a"
+                        + " separate update (Kafka 4.2 or newer); see docs/scaling.md.");
+    }
+
+    /** dynamicQuorum() needs a majority that stays, and leaving(…) is refused in combined mode. */
+    @Test
+    void noOptionIsAdvisedThatWouldBeRefused() {
+        assertThat(changes(DEDICATED.coordination(KRaft.dedicated(1)), DEDICATED)
+                        .refusals())
+                .singleElement()
+                .asString()
+                .endsWith(" Keep KRaft.dedicated(1). To change from or to a single"
+                        + " controller, create a new cluster and copy the topics.");
+        assertThat(changes(COMBINED.brokers(Brokers.of(5)), COMBINED).refusals())
+                .extracting(Refusal::instead)
+                .containsExactly(
+                        "Keep Brokers.of(5). To add brokers, use brokerPool(…).",
+                        "Keep Brokers.of(5), because you cannot remove brokers in combined mode.");
+    }
+
+    /** Only a pool can be emptied as a whole. */
+    @Test
+    void aPoolGetsOtherDisksByLeaving() {
+        Brokers pool = Brokers.of(3).firstNodeId(100);
+        assertThat(changes(
+                                DEDICATED.brokerPool("hot", pool),
+                                DEDICATED.brokerPool("hot", pool.storage(CLAIM.storageClass("ssd"))))
+                        .refusals())
+                .singleElement()
+                .asString()
+                .endsWith("move the replicas there with leaving(…).");
     }
 
     /** They stay for their votes; other brokers can have their replicas. */
@@ -271,12 +304,14 @@ class RefusalsTest {
     void aRefusalSaysWhatWouldHappenAndWhatToDo() {
         assertThat(changes(brokers(Brokers.of(5)), DEDICATED).refusals())
                 .singleElement()
-                .hasToString(
-                        "brokers.count (fewer-brokers:shop-broker:3): from 5 to 3. Brokers that leave take their replicas"
-                                + " along, of some partitions perhaps the only ones. First add leaving(2) to them, and"
-                                + " provisioning(p -> p.rebalancing(Size.mebibytes(50))): a Job then moves their replicas. Or move"
-                                + " those of brokers 3 and 4 yourself with kafka-reassign-partitions.sh, until this succeeds: kubectl exec -n kafka shop-broker-0"
-                                + " -c kafka -- /opt/kafka/bin/kafka-topics.sh --bootstrap-server localhost:9091 --describe"
-                                + " >topics.txt && ! grep -E 'Replicas: ([0-9]+,)*(3|4)(,|[[:space:]])' topics.txt");
+                .hasToString("brokers.count (fewer-brokers:shop-broker:3): changes from 5 to 3. You would lose"
+                        + " the replicas on the removed brokers, and some partitions may have no other"
+                        + " replica. First keep the brokers, and add leaving(2) and provisioning(p ->"
+                        + " p.rebalancing(Size.mebibytes(50))), so that a Job moves the replicas; see"
+                        + " docs/scaling.md. Or empty brokers 3 and 4 yourself with"
+                        + " kafka-reassign-partitions.sh, until the following command succeeds: kubectl exec"
+                        + " -n kafka shop-broker-0"
+                        + " -c kafka -- /opt/kafka/bin/kafka-topics.sh --bootstrap-server localhost:9091 --describe"
+                        + " >topics.txt && ! grep -E 'Replicas: ([0-9]+,)*(3|4)(,|[[:space:]])' topics.txt");
     }
 }

@@ -26,7 +26,7 @@ class RemediesTest {
     private static final Claim CLAIM = Storage.claim(Size.gibibytes(10));
     private static final String ORPHAN = "\n    kubectl delete statefulset shop-broker -n kafka --cascade=orphan";
     private static final String ARGO_CD =
-            " Have Argo CD sync without pruning this time: it may take pods without a StatefulSet for leftovers.";
+            " With Argo CD, sync without pruning this time, or it may delete the orphaned pods.";
 
     private static KafkaCluster with(Storage storage) {
         return DEDICATED.brokers(Brokers.of(3).storage(storage));
@@ -35,12 +35,12 @@ class RemediesTest {
     @Test
     void otherTemplatesNeedANewStatefulSet() {
         assertThat(changes(with(CLAIM), with(Storage.jbod(CLAIM, CLAIM))).remedies())
-                .containsExactly(
-                        "StatefulSet shop-broker: Kubernetes does not update volumeClaimTemplates. Delete the set"
-                                + " without its pods, then apply." + ARGO_CD + ORPHAN);
+                .containsExactly("StatefulSet shop-broker: Kubernetes does not update"
+                        + " volumeClaimTemplates. Delete the StatefulSet without its pods, then apply." + ARGO_CD
+                        + ORPHAN);
         assertThat(changes(with(CLAIM), with(Storage.jbod(CLAIM, CLAIM))).notes())
                 .anySatisfy(note -> assertThat(note)
-                        .startsWith("shop-broker: pods that run do not get the new volumes, and block the others.")
+                        .startsWith("shop-broker: running pods cannot get the new volumes, so they block the update.")
                         .contains(
                                 "\n    kubectl delete pod -n kafka shop-broker-0\n",
                                 "\n    kubectl wait -n kafka statefulset/shop-broker"
@@ -48,11 +48,12 @@ class RemediesTest {
         assertThat(changes(DEDICATED, DEDICATED.brokers(Brokers.of(3).serviceName("brokers")))
                         .remedies())
                 .containsExactly(
-                        "service shop-broker-headless: Helm, and tools that prune, delete it at once. This keeps it.\n"
+                        "Service shop-broker-headless: is still needed, but Helm and GitOps tools"
+                                + " that prune would delete it immediately. Annotate it to keep it.\n"
                                 + "    kubectl annotate service -n kafka shop-broker-headless"
                                 + " argocd.argoproj.io/sync-options=Prune=false,Delete=false"
                                 + " kustomize.toolkit.fluxcd.io/prune=disabled helm.sh/resource-policy=keep",
-                        "StatefulSet shop-broker: Kubernetes does not update serviceName. Delete the set without its"
+                        "StatefulSet shop-broker: Kubernetes does not update serviceName. Delete the StatefulSet without its"
                                 + " pods, then apply." + ARGO_CD + ORPHAN);
     }
 
@@ -67,7 +68,7 @@ class RemediesTest {
                 .filteredOn(remedy -> remedy.startsWith("StatefulSet kafka:"))
                 .singleElement()
                 .asString()
-                .contains(" Give its pods the labels of the new one, or nothing finds them.")
+                .contains(" Relabel the pods, so that the new StatefulSet and the Services find them.")
                 .endsWith("--cascade=orphan\n    kubectl label pods -n kafka -l " + labels.formatted("shop", ",")
                         + " --overwrite " + labels.formatted("market", " "));
     }
@@ -110,8 +111,8 @@ class RemediesTest {
                         .remedies())
                 .element(1)
                 .asString()
-                .contains("claims of shop-broker: Kubernetes does not update storageClassName.")
-                .contains("topics with one copy lose records, so give them more before")
+                .contains("Volume claims of shop-broker: Kubernetes does not update storageClassName.")
+                .contains("Topics with one replica would lose records, so add replicas first")
                 .endsWith("kubectl delete pvc data-shop-broker-0 -n kafka --wait=false\n"
                         + "    kubectl delete pod shop-broker-0 -n kafka");
     }
@@ -145,7 +146,7 @@ class RemediesTest {
                             .remedies())
                     .singleElement()
                     .asString()
-                    .startsWith("shop-broker: disks stay in their zone");
+                    .startsWith("shop-broker: disks cannot move to another zone");
         }
         assertThat(changes(before, DEDICATED).remedies()).isEmpty();
     }
@@ -158,10 +159,9 @@ class RemediesTest {
 
         assertThat(changes(before, DEDICATED.brokers(brokers.security(PodSecurity.of(1001, 1000))))
                         .remedies())
-                .containsExactly(
-                        "shop-broker: its files belong to the user 1000, and Kubernetes hands them over only if"
-                                + " the group changes, too: the first pod that restarts would not come back. Change both, or keep"
-                                + " the user.");
+                .containsExactly("shop-broker: its files belong to the user 1000, so the first restarted"
+                        + " pod would fail. Kubernetes updates file permissions only when the"
+                        + " group changes. Change both user and group, or keep the user.");
         assertThat(changes(before, DEDICATED.brokers(brokers.security(PodSecurity.of(1001, 1001))))
                         .remedies())
                 .isEmpty();
@@ -175,7 +175,8 @@ class RemediesTest {
                                 cluster.storageClass(StorageClass.of("ssd", "example.com/one")),
                                 cluster.storageClass(StorageClass.of("ssd", "example.com/two")))
                         .remedies())
-                .containsExactly("StorageClass ssd: Kubernetes does not update provisioner. Delete it, then apply.\n"
-                        + "    kubectl delete storageclass ssd");
+                .containsExactly(
+                        "StorageClass ssd: Kubernetes does not update provisioner. Delete the object, then apply.\n"
+                                + "    kubectl delete storageclass ssd");
     }
 }

@@ -70,14 +70,13 @@ class RunningVersionsTest {
         String newest = "KafkaVersion.V" + SHOP.version().toString().replace('.', '_');
 
         assertThat(running.newer(SHOP))
-                .containsExactly("keeps Kafka 4.1.1, which it runs. To upgrade, add .version(" + newest
-                        + ") to the description.");
+                .containsExactly("stays on Kafka 4.1.1. To upgrade, add .version(" + newest + ") to the description.");
         assertThat(running.newer(OLDER)).isEmpty();
         assertThat(RunningVersions.of(Generator.manifests(SHOP)).newer(SHOP)).isEmpty();
         assertThat(RunningVersions.of(Generator.manifests(OLDER_ZOOKEEPER)).newer(WITH_ZOOKEEPER))
                 .singleElement()
                 .asString()
                 .startsWith(
-                        "keeps ZooKeeper 3.9.2, which it runs. To upgrade, add .image(Image.zooKeeper(\"docker.io/library/zookeeper:");
+                        "stays on ZooKeeper 3.9.2. To upgrade, add .image(Image.zooKeeper(\"docker.io/library/zookeeper:");
     }
 }

@@ -35,16 +35,16 @@ class TopicNotesTest {
                                 ORDERS.partitions(12).replicationFactor(1),
                                 Topic.named("old").deleted())))
                 .containsExactly(
-                        "topics[old]: the Job deletes it, with all its records. There is no way back.",
-                        "topics[orders].partitions: from 6 to 12. Records with a key go to other partitions from then on, and may"
-                                + " overtake older ones.",
-                        "topics[orders].replicationFactor: from 3 to 1. The Job will fail, since it does not move replicas: do that"
-                                + " with kafka-reassign-partitions, or use 3.",
-                        "topics[left]: is not described any more, and stays in the cluster as it is. To delete it, describe it as"
-                                + " deleted().");
+                        "topics[old]: the Job deletes this topic and all its records. You cannot undo this.",
+                        "topics[orders].partitions: changes from 6 to 12. New records may then go to a different"
+                                + " partition than older records with the same key, and be consumed out of order.",
+                        "topics[orders].replicationFactor: changes from 3 to 1. The Job cannot change the"
+                                + " replication factor, and will fail. Change it with kafka-reassign-partitions.sh, or use 3.",
+                        "topics[left]: is no longer in the description, but stays in the cluster"
+                                + " unchanged. To delete the topic, add it again with deleted().");
         assertThat(notes(before, CLUSTER.topics(ORDERS.partitions(3), Topic.named("old"), Topic.named("left"))))
-                .containsExactly(
-                        "topics[orders].partitions: from 6 to 3. Kafka cannot take any away, and the Job will fail. Use 6.");
+                .containsExactly("topics[orders].partitions: changes from 6 to 3. Kafka"
+                        + " cannot remove partitions, so the Job will fail. Use 6.");
     }
 
     @Test
@@ -76,11 +76,10 @@ class TopicNotesTest {
         Brokers brokers = Brokers.of(3).storage(Storage.claim(Size.gibibytes(100)));
 
         assertThat(notes(shared.brokers(brokers), shared.brokers(brokers.count(6))))
-                .contains(
-                        "topics[clicks]: its partitions may grow at once, but the old brokers have room for that only when"
-                                + " replicas have moved to the new ones. Watch their disks until then.");
+                .contains("topics[clicks]: its size limit rises immediately, but the old brokers have enough space"
+                        + " only after replicas have moved to the new brokers. Watch the disk usage until then.");
         assertThat(notes(shared.brokers(brokers), shared.brokers(brokers.storage(Storage.claim(Size.gibibytes(200))))))
-                .noneMatch(note -> note.contains("may grow at once"));
+                .noneMatch(note -> note.contains("size limit rises"));
     }
 
     /** Settings of the brokers hold where a topic has none. */
@@ -91,8 +90,9 @@ class TopicNotesTest {
 
         assertThat(notes(before, CLUSTER.topics(ORDERS, Topic.named("keys"))))
                 .containsExactly(
-                        "topics[keys]: cleanup.policy: records beyond the retention are deleted, also the newest of their key.",
-                        "topics[orders]: retention: records older than 7 days are deleted.");
+                        "topics[keys]: with the new cleanup.policy, records past the"
+                                + " retention limit are deleted, even the newest record of a key.",
+                        "topics[orders]: with the new retention, records older than 7 days are deleted.");
         assertThat(notes(CLUSTER.topics(ORDERS), before)).isEmpty();
     }
 
@@ -122,7 +122,8 @@ class TopicNotesTest {
         assertThat(changes(secured.applications(billing.listener("jobs")), secured.applications(billing))
                         .remedies())
                 .contains(
-                        "Secret billing-kafka-credentials: gets another type, which Kubernetes refuses: delete it first.\n"
+                        "Secret billing-kafka-credentials: its type changes, which"
+                                + " Kubernetes rejects. Delete the Secret first.\n"
                                 + "    kubectl -n kafka delete certificate,secret billing-kafka-credentials --ignore-not-found");
         assertThat(changes(secured.applications(billing), secured.applications(billing.listener("jobs")))
                         .remedies())
@@ -137,21 +138,21 @@ class TopicNotesTest {
                 .security(s -> s.certificates(Certificates.issuedBy("ca")));
 
         assertThat(notes(secured.applications(billing), secured.applications(billing.consumes("orders-v2"))))
-                .containsExactly(
-                        "applications[billing]: loses its rights for orders (consumes). Keep them until no client needs them.");
+                .containsExactly("applications[billing]: loses its permissions for orders"
+                        + " (consumes). Keep them until no client needs them.");
     }
 
     @Test
     void anotherSecretHasAnotherPassword() {
         Application billing = Application.named("billing").consumes("orders");
         KafkaCluster secured = CLUSTER.topics(ORDERS).security(s -> s.certificates(Certificates.issuedBy("ca")));
-        String locked = "Its running clients cannot log in again, until they restart with the Secret ";
+        String locked = "Its running clients cannot log in again until they restart with the Secret ";
 
         assertThat(notes(secured.applications(billing), secured.applications(billing.secret("shop-billing"))))
-                .containsExactly("applications[billing]: gets the password of another Secret, shop-billing. " + locked
+                .containsExactly("applications[billing]: now takes its password from the Secret shop-billing. " + locked
                         + "shop-billing.");
         assertThat(notes(secured.applications(billing), secured.applications(billing.passwordSecret("vault"))))
-                .containsExactly("applications[billing]: gets the password of another Secret, vault. " + locked
+                .containsExactly("applications[billing]: now takes its password from the Secret vault. " + locked
                         + "billing-kafka-credentials.");
     }
 
@@ -161,12 +162,11 @@ class TopicNotesTest {
         KafkaCluster before = CLUSTER.topics(ORDERS);
 
         assertThat(notes(before.applications(billing), before))
-                .containsExactly(
-                        "applications[billing]: loses its user, its ACLs and its Secret. Stop it first, or describe both if it"
-                                + " has a new name.");
+                .containsExactly("applications[billing]: loses its user, its ACLs and its Secret. Stop the application"
+                        + " first. If you are renaming it, keep both names in the description for now.");
         assertThat(notes(CLUSTER.applications(billing.consumes("x").owns("x")), CLUSTER))
                 .containsExactly(
-                        "applications[billing]: keeps its user and its ACLs, since without topics and applications there is"
-                                + " no Job to take them. Keep one topic until it has.");
+                        "applications[billing]: keeps its user and its ACLs, because no Job runs for a description"
+                                + " without topics and applications. Keep one topic until the Job has removed the user.");
     }
 }

@@ -44,13 +44,13 @@ class PlanTest {
         Plan plan = plan(SHOP, SHOP.brokers(Brokers.of(3).config(c -> c.set("num.replica.fetchers", "16"))));
 
         assertThat(PlanText.of(plan)).isEqualTo("""
-                shop: rolling-restart, 3 pods restart in about 3 minutes, or more if replicas have much to catch up.
+                shop: rolling-restart, 3 pods restart in about 3 minutes, or longer if replicas need time to catch up.
                   rolling-restart  StatefulSet shop-broker: pods restart: shop-broker-2, shop-broker-1, shop-broker-0
                   none             ConfigMap shop-broker-config: pods read it when they start
-                  Note: shop-broker: its 3 pods restart, one after another, because of server.properties (num.replica.fetchers).
-                  1. Apply the manifests, or have your GitOps tool do it.
+                  Note: shop-broker: its 3 pods restart one after another, because of changes to server.properties (num.replica.fetchers).
+                  1. Apply the manifests, or let your GitOps tool apply them.
                        kubectl apply --server-side -k deploy/shop/manifests
-                  2. Wait until all pods are as described, and their replicas in sync.
+                  2. Wait until all pods are updated and their replicas are in sync.
                        kubectl rollout status -n kafka statefulset/shop-broker --timeout=2h
                 """);
     }
@@ -81,7 +81,8 @@ class PlanTest {
                 .steps();
 
         assertThat(steps.get(0).text())
-                .startsWith("service shop-broker-headless: Helm, and tools that prune, delete it");
+                .startsWith(
+                        "Service shop-broker-headless: is still needed, but Helm and GitOps tools that prune would delete it");
         assertThat(steps.get(1).text()).startsWith("StatefulSet shop-broker: Kubernetes does not update serviceName.");
         assertThat(steps.get(1).commands())
                 .containsExactly("kubectl delete statefulset shop-broker -n kafka --cascade=orphan");
@@ -151,8 +152,8 @@ class PlanTest {
         assertThat(plan.steps()).isEmpty();
         assertThat(PlanPage.of(List.of(plan)))
                 .startsWith("## What this does to running Kafka clusters\n\n### shop\n\n**refused**, 6 pods restart")
-                .contains("> [!CAUTION]\n> - coordination.size (voters:shop-controller:5): from 3 to 5.")
-                .contains("| rolling-restart | StatefulSet `shop-controller` | from 3 to 5 pods, pods restart:");
+                .contains("> [!CAUTION]\n> - coordination.size (voters:shop-controller:5): changes from 3 to 5.")
+                .contains("| rolling-restart | StatefulSet `shop-controller` | scales from 3 to 5 pods, pods restart:");
     }
 
     /** Whoever reviews the pull request has not accepted it yet. */
@@ -170,7 +171,8 @@ class PlanTest {
 
         assertThat(plan.effect()).isEqualTo(Effect.ONE_WAY);
         assertThat(plan.steps()).isNotEmpty();
-        assertThat(PlanText.of(plan)).contains("  Accepted: brokers.count (fewer-brokers:shop-broker:3): from 5 to 3.");
+        assertThat(PlanText.of(plan))
+                .contains("  Accepted: brokers.count (fewer-brokers:shop-broker:3): changes from 5 to 3.");
         assertThat(PlanPage.of(List.of(plan))).contains("> - Accepted: brokers.count (fewer-brokers:shop-broker:3)");
     }
 
@@ -222,7 +224,7 @@ class PlanTest {
                        kubectl create namespace kafka   # unless it exists
                   2. These must exist in the namespace kafka, which must exist first: Issuer kafka-ca.
                   3. These must exist in the Kubernetes cluster: cert-manager.
-                  4. Apply the manifests, or have your GitOps tool do it.
+                  4. Apply the manifests, or let your GitOps tool apply them.
                 """);
         assertThat(PlanText.of(plan(secured, watched)))
                 .contains(
@@ -238,8 +240,8 @@ class PlanTest {
 
         assertThat(first.effect()).isEqualTo(Effect.DYNAMIC);
         assertThat(PlanText.of(first))
-                .contains("  Note: This is a new cluster, since no manifests of it were found. If it"
-                        + " runs already, name its manifests with -Dkafka-k8s.before.\n");
+                .contains("  Note: No earlier manifests were found, so this plan is for a new cluster. If"
+                        + " the cluster already runs, pass its manifests with -Dkafka-k8s.before.\n");
         assertThat(first.steps()).isNotEmpty();
         assertThat(last.effect()).isEqualTo(Effect.ONE_WAY);
         assertThat(PlanText.of(last)).contains("tools that prune delete the whole cluster");

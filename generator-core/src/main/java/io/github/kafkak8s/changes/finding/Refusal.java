@@ -44,7 +44,7 @@ public record Refusal(
 
     @Override
     public String toString() {
-        String change = before.isEmpty() ? "" : "from " + before + " to " + after + ". ";
+        String change = before.isEmpty() ? "" : "changes from " + before + " to " + after + ". ";
         return path + " (" + token() + "): " + change + effect + " " + instead;
     }
 }

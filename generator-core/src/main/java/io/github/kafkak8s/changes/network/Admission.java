@@ -91,7 +91,7 @@ record Admission(boolean everyone, List<Peer> peers) {
         return everyone
                 ? "everyone"
                 : peers.isEmpty()
-                        ? "nobody"
+                        ? "no clients"
                         : peers.stream().map(Peer::toString).collect(Collectors.joining(" or ", "clients ", ""));
     }
 }

@@ -32,7 +32,7 @@ final class CertificateNames {
                     findings.first(
                             Effect.DYNAMIC,
                             "Secret " + secret + ": its certificate must also be valid for " + String.join(", ", names)
-                                    + ". Otherwise nobody connects there, and other brokers copy nothing from new ones.");
+                                    + ". Otherwise, clients cannot connect to these hosts, and brokers cannot replicate from new brokers.");
                 }
             }
         });

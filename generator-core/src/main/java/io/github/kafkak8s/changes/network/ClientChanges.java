@@ -45,7 +45,7 @@ record ClientChanges(RunningCluster before, RunningSet was, RunningCluster after
             RunningSet is = RunningSet.of(after.objects().same(companion), after.objects());
             if (!is.object().isEmpty()) {
                 new ClientChanges(before, was, after, is, findings)
-                        .others("Clients ", "companions", "To keep them, add them to its peers(…).");
+                        .others("Clients ", "companions", "To keep them, add them to the companion's peers(…).");
             }
         });
     }
@@ -72,8 +72,8 @@ record ClientChanges(RunningCluster before, RunningSet was, RunningCluster after
                     findings.note(
                             Effect.ROLLING_RESTART,
                             is.name() + ", listener " + listener
-                                    + ": has another name. Its clients go on, but new ones wait at Services until a broker has"
-                                    + " restarted.");
+                                    + ": is renamed. Connected clients are not affected, but new clients"
+                                    + " cannot connect through a Service until a broker has restarted.");
                 }
                 peers(next, port, admission, now);
                 addresses(next, earlier.address(listener), now.address(next));
@@ -85,9 +85,9 @@ record ClientChanges(RunningCluster before, RunningSet was, RunningCluster after
                         WHICH + listener + "]",
                         port,
                         next == null ? "no listener" : next,
-                        "Its clients are cut off.",
+                        "Its clients would be cut off.",
                         "Keep " + source(listener, port) + " in listeners(…) until no client uses it"
-                                + (next == null ? "." : ", and give the new one another name and port."));
+                                + (next == null ? "." : ", and give the new listener a different name and port."));
             }
         });
     }
@@ -112,23 +112,23 @@ record ClientChanges(RunningCluster before, RunningSet was, RunningCluster after
                     WHICH + listener + "].peers",
                     admitted.toString(),
                     now.toString(),
-                    "Clients " + words(lost.get(true)) + " are cut off at once.",
+                    "Clients " + words(lost.get(true)) + " would be cut off immediately.",
                     peers.map(these -> isWhole
                                     ? "To keep them, use .listeners(" + source(listener, port) + these + ")."
                                     : "To keep them, add " + these + " to " + source(listener, port) + ".")
-                            .orElse("Keep the peers that it had."));
+                            .orElse("Keep the listener's previous peers."));
         } else if (!lost.get(false).isEmpty()) {
             findings.first(
                     Effect.DYNAMIC,
                     is.name() + ", port " + listener + ": clients " + words(lost.get(false))
-                            + " may be cut off. Check that " + now + " are all who connect.");
+                            + " may be cut off. Check that only " + now + " need to connect.");
         } else if (!admitted.everyone() && now.everyone()) {
-            findings.note(Effect.DYNAMIC, is.name() + ", port " + listener + ": everyone may connect now.");
+            findings.note(Effect.DYNAMIC, is.name() + ", port " + listener + ": all clients may now connect.");
         }
     }
 
     private static String words(List<Peer> peers) {
-        return peers.stream().map(Peer::toString).collect(Collectors.joining(", "));
+        return peers.stream().map(Peer::toString).collect(Collectors.joining(" and clients "));
     }
 
     /** Where brokers send clients, once these have connected. */
@@ -141,15 +141,15 @@ record ClientChanges(RunningCluster before, RunningSet was, RunningCluster after
             findings.first(
                     Effect.ROLLING_RESTART,
                     is.name() + ", listener " + listener + ": brokers advertise " + address + " instead of " + other
-                            + ". Check that all clients reach that.");
+                            + ". Check that all clients can reach the new addresses.");
         } else {
             refuse(
                     listener,
                     WHICH + listener + "].access",
                     other,
                     address,
-                    "Clients outside are cut off from addresses that are gone.",
-                    "Keep its access(…), and add another listener for the new addresses.");
+                    "External clients that use the old addresses would be cut off.",
+                    "Keep the listener's access(…), and add a second listener for the new addresses.");
         }
     }
 
@@ -166,10 +166,10 @@ record ClientChanges(RunningCluster before, RunningSet was, RunningCluster after
                     WHICH + listener + "]",
                     String.join(", ", earlier),
                     String.join(", ", now),
-                    "Clients that log in otherwise are cut off.",
+                    "Clients that use a removed SASL mechanism would be cut off.",
                     hasTokens(was, listener) || hasTokens(is, listener)
-                            ? "Keep the listener until no client uses it, and add another one for the new login."
-                            : "Keep logins(…) of inherited(…) until no client uses them.");
+                            ? "Keep the listener until no client uses it, and add a second listener for the new mechanism."
+                            : "Keep logins(…) in inherited(…) until no client uses the old mechanism.");
         }
     }
 
@@ -189,7 +189,7 @@ record ClientChanges(RunningCluster before, RunningSet was, RunningCluster after
                         path,
                         admitted.toString(),
                         now.toString(),
-                        who + words(lost) + " are cut off at once.",
+                        who + words(lost) + " would be cut off immediately.",
                         instead);
             }
         }

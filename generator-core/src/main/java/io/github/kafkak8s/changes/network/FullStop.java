@@ -19,8 +19,8 @@ import java.util.stream.Stream;
 /** What is to do if somebody accepts a change whose new pods cannot work with the old ones: all of them stop together. */
 public final class FullStop {
     /** The end of such a refusal. */
-    public static final String ADVICE =
-            "Or stop all pods at once, and clients wait for some minutes: accept it, and take the steps that are shown then.";
+    public static final String ADVICE = "Or, if a few minutes of downtime are acceptable, accept this"
+            + " change; generate then prints the steps to stop all pods at once.";
 
     private FullStop() {}
 
@@ -35,13 +35,15 @@ public final class FullStop {
             findings.first(
                     Effect.RECREATION,
                     (isReissued ? "Unless the same CA signs both certificates, stop all pods" : "Stop all pods")
-                            + " together, since those before and after this change cannot work with each other.",
+                            + " at once, because old and new pods cannot work with each other.",
                     commands(before, isReissued ? secrets(after) : ""));
             before.sets().values().stream()
                     .filter(set -> new PodData(before.objects(), set).isInEmptyDirs())
-                    .forEach(set -> findings.first(
-                            Effect.ONE_WAY,
-                            set.name() + ": its data is in emptyDirs. With all pods at once, all of it is gone."));
+                    .forEach(
+                            set -> findings.first(
+                                    Effect.ONE_WAY,
+                                    set.name()
+                                            + ": its data is in emptyDirs. If you stop all pods at once, you lose all of this data."));
         }
     }
 

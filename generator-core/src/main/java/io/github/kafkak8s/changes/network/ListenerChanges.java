@@ -55,11 +55,19 @@ public final class ListenerChanges {
                 Harm.ENCRYPTION,
                 before.name(),
                 "security",
-                old.isEmpty() ? "less" : String.join(", ", old),
-                now.isEmpty() ? "less" : String.join(", ", now),
-                "Pods before and after it do not let each other in: in a rolling update the first one that restarts never gets"
-                        + " ready, and the brokers stop to take records.",
+                side(old, now),
+                side(now, old),
+                "Old and new pods cannot connect to each other. In a rolling update, the first"
+                        + " restarted pod would never become ready, and the brokers would stop accepting records.",
                 instead(old, now) + " " + FullStop.ADVICE));
+    }
+
+    /** What only the pods of one side use; if that is nothing, what they lack. */
+    private static String side(Set<String> used, Set<String> byOthers) {
+        if (used.isEmpty()) {
+            return "pods without " + String.join(", ", byOthers);
+        }
+        return (byOthers.isEmpty() ? "pods that need " : "") + String.join(", ", used);
     }
 
     private static boolean isOpen(String used) {
@@ -72,22 +80,23 @@ public final class ListenerChanges {
         boolean hasTls = now.stream().anyMatch(used -> used.endsWith(" SSL"));
         if (hadTls != hasTls) {
             return hasTls
-                    ? "Take three steps: step(TlsStep.OFFERED), then step(TlsStep.USED), then none."
-                    : "Take three steps: step(TlsStep.USED), then step(TlsStep.OFFERED), then no certificates.";
+                    ? "Turn on TLS in three updates: use step(TlsStep.OFFERED), then step(TlsStep.USED), then remove step(…)."
+                    : "Turn off TLS in three updates: use step(TlsStep.USED), then"
+                            + " step(TlsStep.OFFERED), then remove the certificates.";
         }
         if (now.stream().anyMatch(used -> used.startsWith("User:"))) {
-            return "First add the new subject to superUsers(…) and apply that; then keep the old one there until all pods have"
-                    + " restarted.";
+            return "First add the new subject to superUsers(…) in a separate update. Then keep"
+                    + " the old subject in superUsers(…) until all pods have restarted.";
         }
         if (now.stream().anyMatch(Connections::isCertificates)) {
-            return "If the same CA signs both, accept it.";
+            return "If the same CA signs both certificates, you can safely accept this change.";
         }
         if (Stream.concat(old.stream(), now.stream()).anyMatch(used -> used.startsWith("the "))) {
             return "Keep inherited(…) as it was until the cluster has TLS.";
         }
         return Stream.concat(old.stream(), now.stream()).anyMatch(ListenerChanges::isOpen)
-                ? "Take the step between them first: step(TlsStep.USED)."
-                : "Keep it as it was.";
+                ? "Apply step(TlsStep.USED) first."
+                : "Keep security(…) as it was.";
     }
 
     /** Who may do less, or more, than before. */
@@ -95,24 +104,26 @@ public final class ListenerChanges {
         if (!restricts(was) && restricts(is)) {
             findings.note(
                     Effect.ROLLING_RESTART,
-                    "ACLs hold for all clients now: those without an ACL can do nothing any more, and those of a listener"
-                            + " without login are User:ANONYMOUS. "
+                    "ACLs now apply to all clients, so clients without an ACL lose all access."
+                            + " On a listener without authentication, clients are User:ANONYMOUS. "
                             + (hasAcls(was)
-                                    ? "Add their ACLs before you apply."
-                                    : "Until then, Kafka takes no ACLs: first apply this with the users of all clients in"
-                                            + " superUsers(…), then add their ACLs, and remove them there."));
+                                    ? "Create the ACLs before you apply this change."
+                                    : "You cannot create ACLs before this change, so apply it with the users of all clients in"
+                                            + " superUsers(…). Then create their ACLs, and remove the users from superUsers(…)."));
         } else if (restricts(was) && !restricts(is)) {
             findings.note(
                     Effect.ROLLING_RESTART,
                     hasAcls(is)
-                            ? "ACLs do not hold for clients without TLS now: until the last step to TLS, those that may connect can"
-                                    + " read, write and delete everything."
-                            : "There are no ACLs now: everybody who may connect can read, write and delete everything.");
+                            ? "ACLs no longer apply to clients without TLS. While step(…) is set, any"
+                                    + " such client that can connect may read, write and delete everything."
+                            : "ACLs are now turned off. Any client that can connect may read, write and delete everything.");
         }
         Set<String> users = superUsers(was);
         users.removeAll(superUsers(is));
         if (restricts(was) && restricts(is) && !users.isEmpty()) {
-            findings.note(Effect.ROLLING_RESTART, String.join(", ", users) + ": may do only what ACLs allow now.");
+            findings.note(
+                    Effect.ROLLING_RESTART,
+                    "ACLs now restrict these former super users: " + String.join(", ", users) + ".");
         }
     }
 
@@ -140,7 +151,7 @@ public final class ListenerChanges {
                     "security.inherited",
                     "",
                     "",
-                    String.join(", ", lost) + " can no longer log in, or only with the password of another one.",
+                    String.join(", ", lost) + " could no longer log in, or would need another user's password.",
                     "Keep clientUsers(…) in the order of the passwords."));
         }
     }
@@ -160,11 +171,11 @@ public final class ListenerChanges {
         RunningListeners.of(is).clients().keySet().stream()
                 .filter(listener -> earlier.clients().containsKey(listener))
                 .filter(listener -> hasOwnUsers(was, listener) != hasOwnUsers(is, listener))
-                .forEach(
-                        listener -> findings.first(
-                                Effect.ROLLING_RESTART,
-                                is.name() + ", listener " + listener
-                                        + ": clients need certificates of another CA now, and have other names as users: ACLs must name those."));
+                .forEach(listener -> findings.first(
+                        Effect.ROLLING_RESTART,
+                        is.name() + ", listener " + listener
+                                + ": clients now need certificates from a different CA, and their"
+                                + " user names change. Update the ACLs to the new names."));
     }
 
     /** Users of another CA begin with the name of their listener. */
@@ -181,19 +192,21 @@ public final class ListenerChanges {
         if (!certificates.isEmpty()) {
             findings.note(
                     Effect.DYNAMIC,
-                    certificates + ": another issuer signs now. Clients that trust only the old one are refused.");
+                    certificates
+                            + ": the certificate issuer changes. Clients that trust only the old issuer can no longer connect.");
         }
         String routes =
                 changed(before, after, "TLSRoute", ListenerChanges::gateways).collect(Collectors.joining(", "));
         if (!routes.isEmpty()) {
             findings.note(
                     Effect.DYNAMIC,
-                    "TLSRoutes " + routes + ": belong to another Gateway now, to which the names in DNS must lead.");
+                    "TLSRoutes " + routes
+                            + ": now belong to a different Gateway. Point their DNS names to that Gateway.");
         }
         String services = changed(before, after, "Service", spec -> spec.at("loadBalancerSourceRanges"))
                 .collect(Collectors.joining(", "));
         if (!services.isEmpty()) {
-            findings.note(Effect.DYNAMIC, "Load balancers " + services + ": let in other addresses than before.");
+            findings.note(Effect.DYNAMIC, "Load balancers " + services + ": the allowed client addresses change.");
         }
     }
 

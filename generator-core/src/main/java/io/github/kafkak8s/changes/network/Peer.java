@@ -120,7 +120,7 @@ record Peer(String cidr, Set<String> exceptions, Set<String> namespaces, Set<Str
     @Override
     public String toString() {
         if (equals(OUTSIDE)) {
-            return "outside of the Kubernetes cluster";
+            return "outside the Kubernetes cluster";
         }
         if (!cidr.isEmpty()) {
             return "with addresses in " + cidr;
@@ -128,9 +128,9 @@ record Peer(String cidr, Set<String> exceptions, Set<String> namespaces, Set<Str
         String all = String.join(", ", namespaces);
         return (pods.isEmpty() ? "" : "with the labels " + String.join(", ", pods) + " ")
                 + (namespaces.isEmpty()
-                        ? "of other namespaces"
+                        ? "in other namespaces"
                         : all.startsWith(NAMESPACE) && namespaces.size() == 1
-                                ? "of the namespace " + all.substring(NAMESPACE.length())
-                                : "of namespaces with the labels " + all);
+                                ? "in the namespace " + all.substring(NAMESPACE.length())
+                                : "in namespaces with the labels " + all);
     }
 }

@@ -39,9 +39,9 @@ final class ServiceChanges {
                             "networking.bootstrapService",
                             name,
                             now.keySet().stream().findFirst().orElse("no Service"),
-                            "Clients that have the old name find no broker once its Service is deleted, which Helm and tools"
-                                    + " that prune do at once.",
-                            "Keep it: .networking(n -> n.bootstrapService(\"" + name + "\"))."));
+                            "Clients that use the old name cannot connect once the old Service is"
+                                    + " deleted. Helm and GitOps tools that prune delete it immediately.",
+                            "To keep the name, use .networking(n -> n.bootstrapService(\"" + name + "\"))."));
                 }
             } else if (TYPES.indexOf(type(next)) < TYPES.indexOf(type(service))) {
                 findings.refuse(new Refusal(
@@ -50,7 +50,7 @@ final class ServiceChanges {
                         "the type of the Service",
                         type(service),
                         type(next),
-                        "Clients outside of the Kubernetes cluster that connect to this Service are cut off at once.",
+                        "External clients that connect to this Service would be cut off immediately.",
                         "To keep them, use .networking(n -> n.bootstrapServiceType(ServiceType."
                                 + (type(service).equals("NodePort") ? "NODE_PORT" : "LOAD_BALANCER")
                                 + ")) until they have a listener with access(…)."));
@@ -61,8 +61,8 @@ final class ServiceChanges {
                         "the peers of its listener",
                         ranges(service).isEmpty() ? "everyone" : String.join(", ", ranges(service)),
                         String.join(", ", ranges(next)),
-                        "The load balancer rejects clients with other addresses.",
-                        "Keep the old ranges among the peers."));
+                        "The load balancer would reject clients outside the new address ranges.",
+                        "Keep the old ranges in peers(…)."));
             }
         });
     }

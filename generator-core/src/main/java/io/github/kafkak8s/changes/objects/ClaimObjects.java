@@ -42,18 +42,22 @@ final class ClaimObjects {
             }
         }
         if (isTakenOver(before, after, now)) {
-            findings.takeOver("claims of " + set.name()
-                    + ": so far their size is the StatefulSet's. Take it over, this once: kubectl"
-                    + " apply --server-side --force-conflicts -k ., or helm upgrade --take-ownership, with Helm 4 also"
-                    + " --server-side=true --force-conflicts. Their StorageClass must have allowVolumeExpansion: true."
-                    + " From now on, kubectl delete -k . deletes them, with their data.");
+            findings.takeOver("The volume claims of " + set.name()
+                    + " become part of the manifests. For this one update, use kubectl apply --server-side"
+                    + " --force-conflicts, or helm upgrade --take-ownership (with Helm 4, add"
+                    + " --server-side=true --force-conflicts). The StorageClass must have"
+                    + " allowVolumeExpansion: true. From now on, kubectl delete -k also deletes these claims"
+                    + " and their data.");
         }
         if (!commands.isEmpty()) {
             findings.first(
                     Effect.RECREATION,
-                    "claims of " + set.name() + ": Kubernetes does not update " + String.join(" or ", fields)
-                            + ". Keep it, or make them anew and empty, one by one, the next when all replicas are in sync"
-                            + (set.isBroker() ? "; topics with one copy lose records, so give them more before." : "."),
+                    "Volume claims of " + set.name() + ": Kubernetes does not update " + String.join(" or ", fields)
+                            + ". Undo the change, or replace the claims with empty ones, one pod at"
+                            + " a time. After each pod, wait until all replicas are in sync."
+                            + (set.isBroker()
+                                    ? " Topics with one replica would lose records, so add replicas first."
+                                    : ""),
                     commands.toArray(String[]::new));
         }
     }
@@ -76,8 +80,8 @@ final class ClaimObjects {
                 set.name(),
                 set.path() + ".storage",
                 "the claim " + claim,
-                "one with other " + String.join(" and ", changed),
-                "Kubernetes does not update it. A new one is empty, and no other pod has a copy.",
+                "a claim with different " + String.join(" and ", changed),
+                "Kubernetes cannot update the claim. A new claim would be empty, and no other pod has this data.",
                 Replicas.toOtherDisks(set));
     }
 

@@ -55,7 +55,7 @@ final class ClaimSizes {
                     set.path() + (claim.equals(DataVolume.METADATA) ? ".metadataStorage" : ".storage"),
                     before,
                     after,
-                    "Kubernetes does not update claim templates, and claims that exist stay as they are.",
+                    "Kubernetes does not update volume claim templates, so the existing claims would not change.",
                     instead));
         }
     }
@@ -66,7 +66,7 @@ final class ClaimSizes {
                 ? dsl(from)
                 : "Storage.claim(" + dsl(most) + ")" + (isSmaller(from, most) ? ".grownFrom(" + dsl(from) + ")" : "");
         return isSmaller(to, from)
-                ? "Keep " + claim + ". Accept it only if the StatefulSet that runs still has " + to + "."
+                ? "Keep " + claim + ". Accept this change only if the running StatefulSet still has " + to + "."
                 : (isStatic ? "Keep " : "Write ") + claim + ".";
     }
 

@@ -53,9 +53,10 @@ public final class ImmutableFields {
                     was.path() + ".storage",
                     String.join(", ", was.claims(0)),
                     String.join(", ", is.claims(0)),
-                    "Kubernetes refuses the new StatefulSet, but takes its settings: a pod that restarts then does not find"
-                            + " the disk, and crashes.",
-                    "Add a brokerPool(…) that has more disks, or accept this and take the steps that are shown then."));
+                    "Kubernetes rejects the new StatefulSet but accepts the new settings. A"
+                            + " pod that restarts would then crash, because the disk is missing.",
+                    "Add a brokerPool(…) with more disks, or accept this change"
+                            + " and follow the steps that generate then prints."));
         }
         List<String> commands = new ArrayList<>();
         commands.add("kubectl delete statefulset " + was.name() + " -n " + was.namespace() + " --cascade=orphan");
@@ -67,25 +68,25 @@ public final class ImmutableFields {
         findings.first(
                 Effect.RECREATION,
                 "StatefulSet " + was.name() + ": Kubernetes does not update " + String.join(" or ", fields)
-                        + ". Delete the set without its pods, then apply. Have Argo CD sync without pruning this time: it may"
-                        + " take pods without a StatefulSet for leftovers."
+                        + ". Delete the StatefulSet without its pods, then apply. With Argo CD, sync"
+                        + " without pruning this time, or it may delete the orphaned pods."
                         + (fields.contains("selector")
-                                ? " Give its pods the labels of the new one, or nothing finds them."
+                                ? " Relabel the pods, so that the new StatefulSet and the Services find them."
                                 : ""),
                 commands.toArray(String[]::new));
         if (added.isEmpty()) {
             findings.applied(
                     Effect.RECREATION,
                     "StatefulSet " + was.name()
-                            + ": the new set takes over the pods, and reports a complete rollout before the pods restart."
-                            + " Wait until it has updated them.",
+                            + ": the new StatefulSet adopts the pods, and reports a complete"
+                            + " rollout before they restart. Wait until all pods are updated.",
                     updated(is, is.pods(), "2h"));
         } else {
             findings.applied(
                     Effect.ROLLING_RESTART,
                     was.name()
-                            + ": pods that run do not get the new volumes, and block the others. Delete them, each when the one before is"
-                            + " ready.",
+                            + ": running pods cannot get the new volumes, so they block the update."
+                            + " Delete them one at a time, and wait until each new pod is ready.",
                     IntStream.range(0, Math.min(was.pods(), is.pods()))
                             .mapToObj(ordinal -> replace(is, ordinal))
                             .flatMap(List::stream)
@@ -123,7 +124,7 @@ public final class ImmutableFields {
             findings.first(
                     Effect.RECREATION,
                     id.kind() + " " + id.name() + ": Kubernetes does not update " + String.join(" or ", changed)
-                            + ". Delete it, then apply.",
+                            + ". Delete the object, then apply.",
                     "kubectl delete " + id.kind().toLowerCase(Locale.ROOT) + " " + id.name()
                             + (id.namespace().isEmpty() ? "" : " -n " + id.namespace()));
         }

@@ -46,14 +46,14 @@ public final class PrunedObjects {
         if (!taken.isEmpty()) {
             findings.first(
                     Effect.RECREATION,
-                    "Kubernetes refuses node ports that other Services still have: delete those first.",
+                    "Kubernetes rejects a node port that another Service still uses. Delete the old Services first.",
                     delete("service", after, taken));
         }
         Set<String> routes = taken("TLSRoute", before, after);
         if (!routes.isEmpty()) {
             findings.first(
                     Effect.RECREATION,
-                    "Of two TLSRoutes for one host name, the older wins: delete it first.",
+                    "If two TLSRoutes have the same host name, the older one wins. Delete the old TLSRoutes first.",
                     delete("tlsroute", after, routes));
         }
         before.common(after).forEach((was, is) -> {
@@ -99,7 +99,8 @@ public final class PrunedObjects {
         for (String name : pruned(before, after, kind, after.namespace(), names)) {
             findings.afterwards(
                     Effect.NONE,
-                    kind + " " + name + ": kubectl apply leaves it as it is. This ends it.",
+                    kind + " " + name
+                            + ": is no longer in the manifests, but kubectl apply does not remove it. Delete it yourself.",
                     delete(kind.toLowerCase(Locale.ROOT), after, List.of(name)));
         }
     }
@@ -152,20 +153,21 @@ public final class PrunedObjects {
         for (String name : gone.get(true)) {
             findings.first(
                     Effect.DYNAMIC,
-                    "service " + name + ": Helm, and tools that prune, delete it at once. This keeps it.",
+                    "Service " + name + ": is still needed, but Helm and GitOps tools that prune"
+                            + " would delete it immediately. Annotate it to keep it.",
                     "kubectl annotate service -n " + was.namespace() + " " + name + " " + PruneAnnotations.NEVER + " "
                             + PruneAnnotations.HELM + "=keep");
             findings.afterwards(
                     Effect.DYNAMIC,
-                    "service " + name + ": "
+                    "Service " + name + ": "
                             + (name.equals(headless)
-                                    ? "pods that have not restarted need it for their addresses. Delete it when all have."
-                                    : "clients lose this name with it. Delete it when none uses it any more."));
+                                    ? "pods that have not restarted need it for their DNS names. Delete it when all pods have restarted."
+                                    : "clients may still connect to this name. Delete the Service when no client uses it."));
         }
         if (!gone.get(false).isEmpty()) {
             findings.afterwards(
                     Effect.NONE,
-                    "Services without a broker, or without its port: kubectl apply leaves them.",
+                    "Delete the Services whose broker or port was removed, because kubectl apply leaves them in place.",
                     delete("service", before, gone.get(false)));
         }
     }
@@ -201,7 +203,8 @@ public final class PrunedObjects {
                 path,
                 all,
                 "nothing",
-                "A GitOps tool that prunes deletes what leaves the folder, with its records.",
-                "If you use one, first run: kubectl annotate " + all + option + " " + PruneAnnotations.NEVER + ".");
+                "A GitOps tool that prunes would delete the removed objects, and your records with them.",
+                "If you use such a tool, first run: kubectl annotate " + all + option + " " + PruneAnnotations.NEVER
+                        + ".");
     }
 }

@@ -39,7 +39,7 @@ public final class StorageChanges {
                     set.path() + ".storage",
                     String.join(", ", lost),
                     found.isEmpty() ? "nothing" : String.join(", ", found),
-                    "What is there is not read any more: " + set.pod(ordinal) + " starts without it.",
+                    "The pod " + set.pod(ordinal) + " would start without the data in the old location.",
                     Replicas.toOtherDisks(set)));
         } else if (!was.isEmpty() && !is.isEmpty() && !was.equals(is)) {
             boolean isBesideRecords = now.data(ordinal).contains(was);
@@ -51,9 +51,10 @@ public final class StorageChanges {
                         was,
                         is,
                         isBesideRecords
-                                ? "Kafka finds the old metadata log beside the records, and does not start."
-                                : "Controllers start without the metadata and their votes: once a majority did, no topic is known.",
-                        set.isController() ? "Keep it." : Replicas.toOtherDisks(set)));
+                                ? "Kafka would find the old metadata log next to the records, and would not start."
+                                : "The controllers would start without their metadata. Once"
+                                        + " a majority has restarted, all topics are lost.",
+                        set.isController() ? "Keep the storage as it was." : Replicas.toOtherDisks(set)));
             }
         }
     }

@@ -36,10 +36,7 @@ public final class BrokerChanges {
                 added(after, is, was.pods(), findings);
             }
             if (was.isBroker() && !hasRack(was) && hasRack(is)) {
-                findings.afterwards(
-                        Effect.DATA_MOVE,
-                        is.name() + ": replicas that exist stay where they are, whatever their racks. Move them with"
-                                + " kafka-reassign-partitions.sh.");
+                findings.afterwards(Effect.DATA_MOVE, Replicas.moveApart(is, after.mover()));
             }
         });
         if (!before.common(after).isEmpty()) {
@@ -71,21 +68,21 @@ public final class BrokerChanges {
         if (!before.leaving().isEmpty() && after.mover().isEmpty()) {
             findings.first(
                     Effect.DATA_MOVE,
-                    "Keep rebalancing(…) until the Job of a description without leaving(…) is complete: before, "
+                    "Keep rebalancing(…) until you have removed leaving(…) and the next Job has completed. Otherwise, "
                             + Replicas.brokers(before.leaving())
-                            + " may get no new partitions, and throttles may stay.");
+                            + " may get no new partitions, and replication may stay throttled.");
         } else if (before.mover().isPresent() && after.mover().isEmpty()) {
             findings.first(
                     Effect.NONE,
-                    "Let the Job that moves replicas end, which this waits for: tools that prune delete it, and its throttles"
-                            + " stay.",
+                    "Wait for the Job that moves replicas to finish. If a GitOps"
+                            + " tool prunes the running Job, replication stays throttled.",
                     await(before).toArray(String[]::new));
         }
         if (!after.leaving().isEmpty() && !after.leaving().equals(before.leaving())) {
             findings.afterwards(
                     Effect.DATA_MOVE,
                     "A Job moves all replicas away from " + Replicas.brokers(after.leaving())
-                            + ". When it is complete, describe fewer brokers.",
+                            + ". When the Job has completed, reduce the number of brokers.",
                     await(after).toArray(String[]::new));
         }
     }
@@ -99,8 +96,8 @@ public final class BrokerChanges {
         findings.first(
                 Effect.DATA_MOVE,
                 set.name() + ": " + Replicas.brokers(set.nodeIds(fromOrdinal, set.pods()))
-                        + (set.pods() - fromOrdinal == 1 ? " goes" : " go")
-                        + ". Apply this only when all replicas have moved, which this waits for, and then checks.",
+                        + " will be removed. Before you apply this change, wait for"
+                        + " the Job and check that all replicas have moved.",
                 Stream.concat(await(before), Stream.of(Replicas.areGone(set, fromOrdinal)))
                         .toArray(String[]::new));
     }
@@ -111,7 +108,7 @@ public final class BrokerChanges {
                 .filter(job -> !before.mover().equals(Optional.of(job)))
                 .ifPresent(job -> findings.first(
                         Effect.NONE,
-                        "The Job that moves replicas runs only once. If there is an old one, this deletes it.",
+                        "The Job that moves replicas runs only once. Delete any earlier Job with the same name.",
                         "kubectl delete job -n " + after.namespace() + " " + job + " --ignore-not-found"));
     }
 
@@ -135,11 +132,19 @@ public final class BrokerChanges {
                 was.path() + ".count",
                 Integer.toString(was.pods()),
                 Integer.toString(is.pods()),
-                "Brokers that leave take their replicas along, of some partitions perhaps the only ones.",
-                after.brokerPods() < was.copies()
-                        ? "Keep " + was.copies() + " brokers or more, since topics have " + was.copies()
-                                + " copies. For fewer, first reduce those of all topics with kafka-reassign-partitions.sh."
-                        : Replicas.moveFrom(was, is.pods()));
+                Replicas.LOST,
+                instead(was, is, after));
+    }
+
+    private static String instead(RunningSet was, RunningSet is, RunningCluster after) {
+        if (was.isController()) {
+            return "Keep Brokers.of(" + was.pods() + "), because you cannot remove brokers in combined mode.";
+        }
+        return after.brokerPods() < was.copies()
+                ? "Keep at least " + was.copies() + " brokers, because the default replication factor is "
+                        + was.copies()
+                        + ". To use fewer, first reduce the replication factor of all topics with kafka-reassign-partitions.sh."
+                : Replicas.moveFrom(was, is.pods());
     }
 
     /**
@@ -159,7 +164,8 @@ public final class BrokerChanges {
                 id -> commands.add(KafkaCommand.of(stays, "kafka-cluster", "unregister " + server + " --id " + id)));
         findings.afterwards(
                 Effect.DYNAMIC,
-                was.name() + ": once " + Replicas.brokers(ids) + " stopped, tell the controllers.",
+                was.name() + ": unregister " + Replicas.brokers(ids)
+                        + " from the controllers once the removed pods have stopped.",
                 commands.toArray(String[]::new));
     }
 }

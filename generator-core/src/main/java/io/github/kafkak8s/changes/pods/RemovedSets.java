@@ -35,7 +35,7 @@ public final class RemovedSets {
                     before.quorum().map(Quorum::kind).equals(after.quorum().map(Quorum::kind));
             for (RunningSet set : before.missingIn(after)) {
                 if (isLeftByMigration(set, before, after)) {
-                    leftover(set, after, "When all others have restarted, delete it.", findings);
+                    leftover(set, after, "Delete the StatefulSet when all other pods have restarted.", findings);
                     // Without pods it has no replicas: whoever scaled it to nothing has moved them.
                 } else if (set.pods() > 0 && (set.isBroker() || (sameQuorum && !isMigrating(before, after)))) {
                     removed(set, before, after, findings);
@@ -53,7 +53,10 @@ public final class RemovedSets {
         if (set.isBroker() && twin.isEmpty() && BrokerChanges.isEmptied(before, set, 0)) {
             BrokerChanges.awaitMoves(before, set, 0, findings);
             // Before the next Job starts: it waits for these pods to stop, and then tells the controllers.
-            findings.first(Effect.DYNAMIC, set.name() + ": then delete it.", delete(set, after));
+            findings.first(
+                    Effect.DYNAMIC,
+                    set.name() + ": delete the StatefulSet once its replicas have moved.",
+                    delete(set, after));
             claims(set, 0, findings);
         } else {
             findings.refuse(successor(set, before, after)
@@ -64,8 +67,8 @@ public final class RemovedSets {
                     set,
                     after,
                     set.isBroker()
-                            ? "Delete it when no replica is left there, which this checks."
-                            : "Delete it only if the new one knows all topics.",
+                            ? "The following command deletes it only if its brokers have no replicas left."
+                            : "Delete it only if the new StatefulSet has the metadata of all topics.",
                     findings);
         }
         // New brokers have registered under the ids of old ones.
@@ -116,7 +119,7 @@ public final class RemovedSets {
                 isCluster ? "name" : was.path(),
                 isCluster ? was.label("instance") : was.path(),
                 isCluster ? is.label("instance") : is.path(),
-                "Services find pods by this name: all that run lose their addresses at once.",
+                "Services select pods by this name, so all running pods would immediately lose their DNS names.",
                 "Keep the name.");
     }
 
@@ -127,11 +130,11 @@ public final class RemovedSets {
                 path,
                 from,
                 to,
-                "All objects, addresses and claims get other names: a second, empty cluster starts, and tools that prune"
-                        + " delete the one that runs.",
+                "All objects, addresses and volume claims would get new names. A second, empty"
+                        + " cluster would start, and GitOps tools that prune would delete the running one.",
                 "Keep " + (path.equals("name") ? "named" : path) + "(\"" + from
-                        + "\"). A new cluster is a description of its own beside this one, until its topics are copied. If "
-                        + before.name() + " is to go, delete it and its folder first.");
+                        + "\"). To create a second cluster and copy the topics to it, add a second description. To replace "
+                        + before.name() + ", first delete the cluster and its folder.");
     }
 
     /** The StatefulSet that does the same under a new name. */
@@ -145,7 +148,8 @@ public final class RemovedSets {
     private static void leftover(RunningSet set, RunningCluster after, String when, Findings findings) {
         findings.afterwards(
                 Effect.DYNAMIC,
-                set.name() + ": kubectl apply leaves it running. Helm, and tools that prune, delete it at once. "
+                set.name() + ": kubectl apply leaves this StatefulSet running, but Helm"
+                        + " and GitOps tools that prune delete it immediately. "
                         + when,
                 set.isBroker() ? Replicas.areGone(set, 0) + " && " + delete(set, after) : delete(set, after));
         claims(set, 0, findings);
@@ -173,7 +177,8 @@ public final class RemovedSets {
             findings.afterwards(
                     Effect.DYNAMIC,
                     set.name()
-                            + ": claims stay. Delete them, with all that they hold, before pods get these names again: "
+                            + ": the volume claims of the removed pods remain. Before you create"
+                            + " pods with the same names, delete the claims and their data: "
                             + "kubectl delete pvc " + claims + " -n " + set.namespace());
         }
     }
@@ -194,10 +199,10 @@ public final class RemovedSets {
                 set.path(),
                 set.name(),
                 added.name(),
-                "Both have " + Replicas.brokers(set.nodeIds(0, set.pods()))
-                        + ": new ones do not start while the old ones run, and have none of their records.",
-                "Keep the name. Or let both run side by side, with another firstNodeId for the new one, and move the"
-                        + " replicas.");
+                "Both StatefulSets contain " + Replicas.brokers(set.nodeIds(0, set.pods()))
+                        + ". The new brokers cannot start while the old ones run, and would have none of their records.",
+                "Keep the name. Or add a pool with a different"
+                        + " firstNodeId(…), and empty the old brokers with leaving(…).");
     }
 
     private static Refusal renamed(RunningSet set, RunningSet successor) {
@@ -207,7 +212,8 @@ public final class RemovedSets {
                 set.path() + ".name",
                 set.name(),
                 successor.name(),
-                "Claims have the name of their StatefulSet: new pods start without data, beside the old ones.",
+                "Volume claims are named after their StatefulSet, so new"
+                        + " pods would start without data, next to the old pods.",
                 "Keep name(\"" + set.name() + "\").");
     }
 
@@ -218,7 +224,7 @@ public final class RemovedSets {
                 set.path(),
                 set.name() + " with " + set.pods() + " pods",
                 "nothing",
-                "Brokers that leave take their replicas along, of some partitions perhaps the only ones.",
+                Replicas.LOST,
                 Replicas.moveFrom(set, 0));
     }
 }

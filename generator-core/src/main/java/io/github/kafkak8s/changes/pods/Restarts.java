@@ -40,8 +40,8 @@ public final class Restarts {
             findings.note(
                     Effect.ROLLING_RESTART,
                     was.name() + ": "
-                            + (pods == 1 ? "its pod restarts" : "its " + pods + " pods restart, one after another")
-                            + ", because of " + String.join(", ", reasons) + ".");
+                            + (pods == 1 ? "its pod restarts" : "its " + pods + " pods restart one after another")
+                            + ", because of changes to " + String.join(", ", reasons) + ".");
             if (new PodData(after.objects(), is).isInEmptyDirs()) {
                 emptied(before, was, is, findings);
             }
@@ -49,10 +49,10 @@ public final class Restarts {
                 findings.first(
                         Effect.ROLLING_RESTART,
                         was.name()
-                                + ": disks stay in their zone, or on their node. A pod whose disk no node with the"
-                                + " new labels can reach stays Pending, and the others wait for it. Keep the labels"
+                                + ": disks cannot move to another zone or node. If no node with the new labels can reach a"
+                                + " pod's disk, the pod stays Pending and blocks the update. Keep the old node labels"
                                 + (was.isBroker()
-                                        ? ", or add a brokerPool(…) on the new nodes, and move the replicas."
+                                        ? ", or add a brokerPool(…) on the new nodes and move the replicas there."
                                         : "."));
             }
             if (!was.claims(0).isEmpty() && isOnlyOtherUser(was, is)) {
@@ -60,8 +60,8 @@ public final class Restarts {
                         Effect.ROLLING_RESTART,
                         was.name() + ": its files belong to the user "
                                 + was.podSpec().at(USER).text()
-                                + ", and Kubernetes hands them over only if the group changes, too: the"
-                                + " first pod that restarts would not come back. Change both, or keep the user.");
+                                + ", so the first restarted pod would fail. Kubernetes updates file permissions"
+                                + " only when the group changes. Change both user and group, or keep the user.");
             }
             if (was.isBroker()) {
                 brokers.add(was);
@@ -72,7 +72,8 @@ public final class Restarts {
         }
         if (brokers.stream().allMatch(Restarts::takesTurns)) {
             findings.note(
-                    Effect.ROLLING_RESTART, names(brokers) + " roll at the same time, and their pods take turns.");
+                    Effect.ROLLING_RESTART,
+                    names(brokers) + " are updated at the same time, but their pods take turns to restart.");
         } else {
             oneAfterAnother(brokers, findings);
         }
@@ -83,18 +84,21 @@ public final class Restarts {
         List<RunningSet> later = brokers.subList(1, brokers.size());
         findings.first(
                 Effect.ROLLING_RESTART,
-                names(later) + ": hold the restarts until those of "
+                names(later) + ": pause the rolling update until "
                         + brokers.get(0).name()
-                        + " are done, because the pods that run now do not wait for pods of other StatefulSets.",
+                        + " has restarted, because the running pods do not wait for pods of other StatefulSets.",
                 later.stream().map(set -> set.hold(set.pods())).toArray(String[]::new));
         for (RunningSet set : later) {
             findings.afterwards(
-                    Effect.ROLLING_RESTART, set.name() + ": let its pods restart.", set.hold(0), set.awaitRollout());
+                    Effect.ROLLING_RESTART,
+                    set.name() + ": resume the rolling update.",
+                    set.hold(0),
+                    set.awaitRollout());
         }
     }
 
     private static void emptied(RunningCluster before, RunningSet was, RunningSet is, Findings findings) {
-        String data = was.name() + ": its data is in emptyDirs, which go with their pods: ";
+        String data = was.name() + ": its data is in emptyDirs, which are deleted with their pods, so ";
         int pods = was.isBroker() ? before.brokerPods() : was.pods();
         int together = is.object()
                 .at("spec", "updateStrategy", "rollingUpdate", MOST_DOWN)
@@ -102,16 +106,16 @@ public final class Restarts {
         if (pods <= together) {
             findings.first(
                     Effect.ONE_WAY,
-                    data + (was.isBroker() ? "all records are gone then." : "all topics are gone then.")
+                    data + (was.isBroker() ? "you lose all records." : "you lose all topics.")
                             + " If you need them, first copy them to another cluster.");
         } else if (was.isBroker() && was.copies() == 1) {
             findings.first(
                     Effect.ONE_WAY,
                     data
-                            + "all records of topics with a replication factor of 1 are gone then, and this is the default of the cluster."
-                            + " If you need them, first raise it with kafka-reassign-partitions.sh.");
+                            + "you lose all records of topics with one replica. This cluster's default replication factor"
+                            + " is 1. To keep the records, first add replicas with kafka-reassign-partitions.sh.");
         } else {
-            findings.note(Effect.DATA_MOVE, data + "each pod copies it again from the others.");
+            findings.note(Effect.DATA_MOVE, data + "each restarted pod copies the data from the other pods.");
         }
     }
 
@@ -153,7 +157,7 @@ public final class Restarts {
             if (field.equals("containers") || field.equals("initContainers")) {
                 containers(old.at("spec", field), now.at("spec", field), reasons);
             } else {
-                reasons.add(field);
+                reasons.add("the pod field " + field);
             }
         }
         return reasons;
@@ -179,9 +183,11 @@ public final class Restarts {
             Part was = old.named(name);
             Part is = now.named(name);
             if (was.isEmpty() || is.isEmpty()) {
-                reasons.add((is.isEmpty() ? "no container " : "the new container ") + name);
+                reasons.add("the container " + name + (is.isEmpty() ? " (removed)" : " (added)"));
             } else if (!was.equals(is)) {
-                reasons.add(String.join(", ", was.differences(is)) + " of " + name);
+                reasons.add(was.differences(is).stream()
+                        .map(field -> field.equals("env") ? "environment variables" : field)
+                        .collect(Collectors.joining(", ", "the container " + name + " (", ")")));
             }
         }
     }

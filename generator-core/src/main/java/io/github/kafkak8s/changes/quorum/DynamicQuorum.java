@@ -44,9 +44,9 @@ final class DynamicQuorum {
                         "coordination",
                         "",
                         "",
-                        "Its StatefulSet must be made anew, and then restarts all controllers while those that left still count for"
-                                + " the majority.",
-                        "Apply the other number alone."));
+                        "Another change requires recreating the StatefulSet. All controllers would"
+                                + " then restart while the removed ones still count toward the majority.",
+                        "Change the number of controllers in a separate update."));
             }
         });
     }
@@ -57,13 +57,14 @@ final class DynamicQuorum {
             findings.afterwards(
                     Effect.ONE_WAY,
                     now.owner()
-                            + ": when all its pods have restarted, let them decide who votes. There is no way back.",
+                            + ": when all its pods have restarted, turn on the dynamic quorum. You cannot undo this.",
                     KafkaCommand.of(brokers, "kafka-features", server + " upgrade --feature " + FEATURE + "=1"));
         } else if (old.isDynamic() && !now.isDynamic()) {
             findings.first(
                     Effect.ROLLING_RESTART,
                     now.owner()
-                            + ": controllers still decide who votes, but one with a new disk does not join any more. Keep dynamicQuorum().");
+                            + ": the quorum stays dynamic, but a controller with a new"
+                            + " disk can no longer join it. Keep dynamicQuorum().");
         }
         if (old.isDynamic() && !old.members().equals(now.members())) {
             resize(before, brokers, old, now, findings);
@@ -79,8 +80,9 @@ final class DynamicQuorum {
                     "coordination.size",
                     Integer.toString(old.members().size()),
                     Integer.toString(now.members().size()),
-                    "Unless the controllers decide who votes, two may lead at once: topics and acknowledged settings can be lost.",
-                    "Accept it only if this prints a line: "
+                    "If the dynamic quorum is not turned on yet, two leaders could"
+                            + " be elected, and topics and settings could be lost.",
+                    "Accept this change only if the following command prints a line: "
                             + KafkaCommand.of(brokers, "kafka-features", KafkaCommand.server(brokers) + " describe")
                             + " | grep '" + FEATURE
                             + ".*FinalizedVersionLevel: 1'"));
@@ -95,14 +97,14 @@ final class DynamicQuorum {
     private static void leave(RunningSet brokers, RunningSet controllers, int fromOrdinal, Findings findings) {
         findings.first(
                 Effect.DYNAMIC,
-                controllers.name() + ": hold the restarts of those that stay, until the others have no vote.",
+                controllers.name() + ": pause the rolling update until the removed controllers are no longer voters.",
                 controllers.hold(controllers.pods()));
         for (int ordinal = fromOrdinal; ordinal < controllers.pods(); ordinal++) {
             forget(brokers, controllers, ordinal, findings);
         }
         findings.afterwards(
                 Effect.ROLLING_RESTART,
-                controllers.name() + ": let them restart.",
+                controllers.name() + ": resume the rolling update.",
                 controllers.hold(0),
                 controllers.awaitRollout());
     }
@@ -116,7 +118,7 @@ final class DynamicQuorum {
                 + " { print $2 }'";
         findings.afterwards(
                 Effect.DYNAMIC,
-                controllers.name() + ": once " + controllers.pod(ordinal) + " has stopped, take its vote.",
+                controllers.name() + ": once " + controllers.pod(ordinal) + " has stopped, remove it from the quorum.",
                 "kubectl wait -n " + controllers.namespace() + " pod/" + controllers.pod(ordinal)
                         + " --for=delete --timeout=10m",
                 KafkaCommand.of(

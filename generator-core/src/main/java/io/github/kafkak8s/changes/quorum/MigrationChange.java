@@ -38,35 +38,41 @@ record MigrationChange(RunningCluster before, RunningCluster after, Findings fin
 
     private void step(MigrationStage old, MigrationStage now) {
         if (old == ZOOKEEPER && now == CONTROLLERS) {
-            findings.afterwards(Effect.DYNAMIC, "Controllers: wait for their pods. Then describe Phase.DUAL_WRITE.");
+            findings.afterwards(
+                    Effect.DYNAMIC, "Wait until the controller pods are ready. Then continue with Phase.DUAL_WRITE.");
         } else if (old == CONTROLLERS && now == DUAL_WRITE) {
             findings.afterwards(
                     Effect.DYNAMIC,
-                    "Metadata is copied when this prints a line, soon after all brokers have restarted. Then describe Phase.KRAFT_BROKERS.",
+                    "The controllers copy the metadata soon after all brokers have restarted. When"
+                            + " the following command prints a line, continue with Phase.KRAFT_BROKERS.",
                     isCopied());
         } else if (old == DUAL_WRITE && now == KRAFT_BROKERS) {
             findings.first(
                     Effect.ROLLING_RESTART,
-                    "Only apply this when this prints a line. Otherwise brokers put all their partitions aside.",
+                    "Apply this phase only when the following command prints a line."
+                            + " Otherwise, all partitions on the brokers become unavailable.",
                     isCopied());
             findings.afterwards(
                     Effect.DYNAMIC,
-                    "Brokers run without ZooKeeper. Until you describe Phase.KRAFT, you can go back to Phase.DUAL_WRITE.");
+                    "The brokers now run without ZooKeeper. Until you apply"
+                            + " Phase.KRAFT, you can go back to Phase.DUAL_WRITE.");
         } else if (old == KRAFT_BROKERS && now == KRAFT && losesZooKeeper()) {
             refuse(old, now);
         } else if (old == KRAFT_BROKERS && now == KRAFT) {
             findings.first(
                     Effect.ONE_WAY,
-                    "From here, there is no way back. Only apply this when all brokers have restarted.",
+                    "You cannot undo this phase. Apply it only when all brokers have restarted.",
                     before.sets().values().stream()
                             .filter(RunningSet::isBroker)
                             .map(set -> "kubectl rollout status -n " + set.namespace() + " statefulset/" + set.name())
                             .toArray(String[]::new));
             findings.afterwards(
                     Effect.DYNAMIC,
-                    "ZooKeeper is of no use any more once all controllers have restarted. Then describe only the controllers.");
+                    "Once all controllers have restarted, ZooKeeper is no longer needed."
+                            + " Then replace KRaft.migration(…) with its KRaft.dedicated(…).");
         } else if (old == KRAFT_BROKERS && now == DUAL_WRITE) {
-            findings.note(Effect.ROLLING_RESTART, "Brokers go back to ZooKeeper, which has all metadata.");
+            findings.note(
+                    Effect.ROLLING_RESTART, "The brokers switch back to ZooKeeper, which still has all metadata.");
         } else if (old == DUAL_WRITE && now == ZOOKEEPER) {
             back();
         } else if (old != CONTROLLERS || now != ZOOKEEPER) {
@@ -87,7 +93,7 @@ record MigrationChange(RunningCluster before, RunningCluster after, Findings fin
                 .orElseThrow();
         findings.first(
                 Effect.ROLLING_RESTART,
-                "To go back to ZooKeeper, stop the controllers, and at once have a broker take over.",
+                "To go back to ZooKeeper, stop the controllers, then immediately let a broker take over as controller.",
                 "kubectl scale -n " + before.namespace() + " statefulset/" + controllers.name() + " --replicas=0",
                 "kubectl wait -n " + before.namespace() + " pod -l " + Labels.INSTANCE + "=" + before.name() + ","
                         + Labels.COMPONENT + "=controller --for=delete --timeout=5m",
@@ -103,16 +109,18 @@ record MigrationChange(RunningCluster before, RunningCluster after, Findings fin
                 old.toString(),
                 now.toString(),
                 old == KRAFT
-                        ? "There is no way back to ZooKeeper."
+                        ? "After Phase.KRAFT, you cannot go back to ZooKeeper."
                         : old == KRAFT_BROKERS && now == KRAFT
-                                ? "The controllers still write to ZooKeeper, which would be gone."
-                                : "Brokers that miss a phase put all their partitions aside.",
+                                ? "The controllers still write to ZooKeeper, which this change would remove."
+                                : "If you skip a phase, all partitions on the brokers become unavailable.",
                 old == KRAFT
                         ? "Keep the controllers."
                         : now.compareTo(old) > 0
-                                ? "Take one phase after another, and apply each: next is Phase." + old.next() + "."
-                                : "To go back, describe "
-                                        + (old == DUAL_WRITE ? "ZooKeeper only." : "Phase.DUAL_WRITE first.")));
+                                ? "Apply the phases one at a time. The next one is Phase." + old.next() + "."
+                                : "To go back, "
+                                        + (old == DUAL_WRITE
+                                                ? "describe only ZooKeeper."
+                                                : "apply Phase.DUAL_WRITE first.")));
     }
 
     private RunningSet brokers() {

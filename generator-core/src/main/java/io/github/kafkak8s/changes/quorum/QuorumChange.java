@@ -14,6 +14,7 @@ import java.util.stream.Collectors;
 /** Who keeps the metadata, without which records are folders that nobody reads. */
 public final class QuorumChange {
     private static final String VOTERS = "controller.quorum.voters";
+    private static final String NEW_CLUSTER = "create a new cluster and copy the topics.";
 
     private QuorumChange() {}
 
@@ -53,20 +54,20 @@ public final class QuorumChange {
     }
 
     private static Refusal coordination(String cluster, Quorum old, Quorum now) {
-        String effect = "The new one knows no topic: brokers put all their partitions aside, or do not start.";
+        String effect = "The cluster would lose the metadata of all topics, and the"
+                + " brokers would start without their data, or not at all.";
         String instead;
         if (old.kind() == Quorum.Kind.COMBINED) {
-            instead = "Keep KRaft.combined(). More brokers, without a vote, are a brokerPool(…)."
-                    + " For another one, describe a new cluster and copy the topics.";
+            instead = "Keep KRaft.combined(); to add brokers, use brokerPool(…). To switch, " + NEW_CLUSTER;
         } else if (old.kind() == Quorum.Kind.EXTERNAL
                 && old.kind() == now.kind()
                 && chroots(old).equals(chroots(now))) {
-            effect = "No host is in both, so it may be another ensemble, which knows no topic.";
-            instead = "Accept it only if these are other names of the same one. Keep the coordination.";
+            effect = "The two lists share no host, so this may be a different ensemble that does not have your topics.";
+            instead = "Keep the old hosts. Accept this change only if the new names point to the same ensemble.";
         } else if (now.kind() == Quorum.Kind.DEDICATED) {
-            instead = "Keep the coordination. KRaft.migration(…) leads from ZooKeeper to controllers, in phases.";
+            instead = "To move from ZooKeeper to controllers, use KRaft.migration(…); see docs/migration.md.";
         } else {
-            instead = "Keep the coordination. For another one, describe a new cluster and copy the topics.";
+            instead = "Keep coordination(…) as it was. To switch, " + NEW_CLUSTER;
         }
         return new Refusal(Harm.COORDINATION, cluster, "coordination", old.words(), now.words(), effect, instead);
     }
@@ -89,12 +90,11 @@ public final class QuorumChange {
                     path,
                     old.members().get(old.members().firstKey()),
                     now.members().get(now.members().firstKey()),
-                    "While they restart one by one, members with old and new addresses do not find each other.",
+                    "During a rolling update, quorum members with old and new addresses cannot find each other.",
                     "Keep the addresses. " + FullStop.ADVICE);
         }
-        String majorities =
-                "While they restart one by one, members count different majorities, and two may decide at once: topics and"
-                        + " acknowledged settings can be lost.";
+        String majorities = "During a rolling update, the pods would disagree about who is in the quorum."
+                + " Two leaders could be elected, and topics and settings could be lost.";
         if (size == now.members().size()) {
             return new Refusal(
                     Harm.VOTERS,
@@ -113,8 +113,7 @@ public final class QuorumChange {
                 Integer.toString(now.members().size()),
                 majorities,
                 switch (old.kind()) {
-                    case COMBINED ->
-                        "Keep Brokers.of(" + size + "). More brokers, without a vote, are a brokerPool(…).";
+                    case COMBINED -> "Keep Brokers.of(" + size + "). To add brokers, use brokerPool(…).";
                     case DEDICATED -> "Keep KRaft.dedicated(" + size + ")" + otherNumber(old, now);
                     default -> "Keep ZooKeeper.ensemble(" + size + ").";
                 });
@@ -122,14 +121,18 @@ public final class QuorumChange {
 
     /** What leads to another number of controllers, if anything does. */
     private static String otherNumber(Quorum old, Quorum now) {
-        if (!old.isDynamic()) {
-            return ", or first apply dynamicQuorum() alone.";
-        }
-        if (!now.isDynamic()) {
+        if (old.isDynamic() && !now.isDynamic()) {
             return ".dynamicQuorum().";
         }
+        // A single controller is no majority of any larger quorum.
+        if (Math.min(old.members().size(), now.members().size()) == 1) {
+            return ". To change from or to a single controller, " + NEW_CLUSTER;
+        }
+        if (!old.isDynamic()) {
+            return ", or first apply dynamicQuorum() in a separate update (Kafka 4.2 or newer); see docs/scaling.md.";
+        }
         return Math.abs(old.members().size() - now.members().size()) > 2
-                ? ", or take smaller steps."
-                : ": no majority would be in both.";
+                ? ", or change the number in smaller steps."
+                : ", because the unchanged controllers would not form a majority.";
     }
 }

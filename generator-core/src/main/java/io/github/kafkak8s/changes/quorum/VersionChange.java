@@ -44,9 +44,9 @@ public final class VersionChange {
             if (!old.isEmpty() && !old.equals(now)) {
                 findings.note(
                         Effect.ONE_WAY,
-                        was.name() + ": " + RenderedKeys.PROTOCOL_VERSION + " from " + old + " to "
-                                + (now.isEmpty() ? "that of Kafka " + after.versionLabel() : now)
-                                + ". From then on, an older Kafka does not start on this data.");
+                        was.name() + ": " + RenderedKeys.PROTOCOL_VERSION + " changes from " + old + " to "
+                                + (now.isEmpty() ? "the default of Kafka " + after.versionLabel() : now)
+                                + ". After that, older Kafka versions cannot start with this data.");
             }
         });
     }
@@ -66,8 +66,8 @@ public final class VersionChange {
         if (!changed.isEmpty()) {
             findings.note(
                     Effect.ROLLING_RESTART,
-                    "Kafka " + after.versionLabel() + " has other defaults: " + changed
-                            + ". Set those that you want to keep.");
+                    "Kafka " + after.versionLabel() + " changes these defaults: " + changed
+                            + ". To keep an old default, set it in the description.");
         }
     }
 
@@ -81,16 +81,16 @@ public final class VersionChange {
                     "version",
                     before.versionLabel(),
                     after.versionLabel(),
-                    "An older Kafka does not start on metadata of a newer level, and levels do not go back.",
+                    "An older Kafka cannot start with a newer metadata.version, and you cannot lower the metadata.version.",
                     "Keep version " + before.versionLabel()
-                            + ", unless this shows a metadata.version of the older line: "
+                            + ", unless the following command shows a metadata.version of the older Kafka: "
                             + KafkaCommand.of(brokers, "kafka-features", KafkaCommand.server(brokers) + " describe")));
         } else {
             if (line.startsWith("4.") && before.versionLabel().startsWith("3.")) {
                 findings.note(
                         Effect.ROLLING_RESTART,
                         "Kafka " + after.versionLabel()
-                                + " refuses clients older than 2.1 (KIP-896). Update them first, with those of other languages.");
+                                + " rejects clients older than 2.1 (KIP-896). Update old clients first, including non-Java clients.");
             }
             defaults(before, after, brokers, findings);
             if (!KafkaVersion.LINES.contains(line)) {
@@ -100,7 +100,7 @@ public final class VersionChange {
             findings.afterwards(
                     Effect.ONE_WAY,
                     "Kafka " + after.versionLabel()
-                            + ": once all pods run it and you will not go back, let it use its new metadata.",
+                            + ": when all pods run this version, finalize the upgrade. After that, you cannot downgrade.",
                     KafkaCommand.of(
                             brokers,
                             "kafka-features",

@@ -24,7 +24,7 @@ public record Quorum(Kind kind, String owner, SortedMap<String, String> members,
     public enum Kind {
         ENSEMBLE("ZooKeeper"),
         EXTERNAL("an external ZooKeeper"),
-        COMBINED("brokers that are controllers"),
+        COMBINED("combined mode"),
         DEDICATED("dedicated controllers");
 
         private final String words;

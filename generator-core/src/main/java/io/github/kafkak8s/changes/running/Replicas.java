@@ -1,22 +1,27 @@
 package io.github.kafkak8s.changes.running;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Moving replicas between brokers: Kafka does it only when told, and neither guards nor asks. */
 public final class Replicas {
+    /** What happens if brokers are removed before their replicas have moved. */
+    public static final String LOST =
+            "You would lose the replicas on the removed brokers, and some partitions may have no other replica.";
+
     private static final String TOOL = "kafka-reassign-partitions.sh";
+    private static final String OPTION = "provisioning(p -> p.rebalancing(Size.mebibytes(50)))";
 
     private Replicas() {}
 
     /** What to do before the brokers from an ordinal on may leave. */
     public static String moveFrom(RunningSet set, int ordinal) {
         List<Integer> ids = set.nodeIds(ordinal, set.pods());
-        return "First add leaving(" + ids.size()
-                + ") to them, and provisioning(p -> p.rebalancing(Size.mebibytes(50))): a Job then moves their replicas. Or move"
-                + " those of " + brokers(ids) + " yourself with " + TOOL + ", until this succeeds: "
-                + areGone(set, ordinal);
+        return "First keep the brokers, and add leaving(" + ids.size() + ") and " + OPTION
+                + ", so that a Job moves the replicas; see docs/scaling.md. Or empty " + brokers(ids)
+                + " yourself with " + TOOL + ", until the following command succeeds: " + areGone(set, ordinal);
     }
 
     /** A command that fails while the brokers from an ordinal on have a replica, and if Kafka does not answer. */
@@ -29,20 +34,30 @@ public final class Replicas {
 
     /** What leads to other disks: those of brokers stay, and with controllers among them so do their votes. */
     public static String toOtherDisks(RunningSet set) {
+        // leaving(…) empties a whole pool, but not all of the other brokers.
+        String how = set.path().equals("brokers") ? TOOL : "leaving(…)";
         return set.isBroker()
-                ? "Keep it. For other disks, add a brokerPool(…) that has them, and move the replicas there with "
-                        + TOOL + "."
-                : "Keep it.";
+                ? "Keep the storage as it was. To use different disks, add a"
+                        + " brokerPool(…) with those disks, and move the replicas there with " + how + "."
+                : "Keep the storage as it was.";
+    }
+
+    /** What to do when brokers get racks, which starts no Job. */
+    public static String moveApart(RunningSet set, Optional<String> job) {
+        return set.name() + ": existing replicas do not move when you set a rack. To spread them over the racks, "
+                + job.map(name -> "delete the Job " + name + " and apply the manifests again.")
+                        .orElse("add " + OPTION + " once all brokers have restarted, or use " + TOOL + ".");
     }
 
     /** What new brokers are for. */
     public static String moveTo(RunningSet set, int ordinal) {
         List<Integer> ids = set.nodeIds(ordinal, set.pods());
-        return set.name() + ": " + brokers(ids) + (ids.size() == 1 ? " is new and gets" : " are new and get")
-                + " new topics only. Move partitions that exist with " + TOOL + "."
+        return set.name() + ": " + brokers(ids) + " will receive only new topics. To move existing replicas there, add "
+                + OPTION + " or use " + TOOL + "; see docs/scaling.md."
                 + (set.label("version").matches("3[.].*|4[.][0-2][.].*")
                         ? ""
-                        : " If they had left before, they get none until you delete their setting cordoned.log.dirs.");
+                        : " If you emptied a broker with the same id earlier, delete its"
+                                + " setting cordoned.log.dirs, or it receives no replicas.");
     }
 
     /** E.g. {@code broker 3}, {@code brokers 3 and 4}, {@code brokers 3 to 7}, {@code brokers 4, 101 and 102}. */

@@ -24,14 +24,15 @@ final class LossySettings {
                 effects(was.settings(), is.settings())
                         .forEach(effect -> findings.note(
                                 Effect.ONE_WAY,
-                                was.name() + ": " + effect.says() + effect.soon() + ", in all topics without a "
-                                        + effect.lacks() + " of their own."));
+                                was.name() + ": " + effect.says() + effect.soon()
+                                        + ". This affects all topics without their own " + effect.lacks() + "."));
                 long minutes = number(is.settings(), OFFSETS, WEEK);
                 if (isLess(minutes, number(was.settings(), OFFSETS, WEEK))) {
                     findings.note(
                             Effect.ONE_WAY,
-                            was.name() + ": " + OFFSETS + ": groups without members for " + minutes
-                                    + " minutes lose their offsets, and start again as auto.offset.reset says.");
+                            was.name() + ": with the new " + OFFSETS + ", consumer groups lose their offsets after "
+                                    + minutes
+                                    + " minutes without members. Their consumers then start from auto.offset.reset.");
                 }
             }
         });
@@ -51,25 +52,35 @@ final class LossySettings {
         long time = milliseconds(now);
         boolean isOn = now.getOrDefault(POLICY, "delete").contains("delete");
         if (isOn && isLess(time, milliseconds(old))) {
-            effects.add(
-                    new Loss("log.retention: records older than " + inWords(time) + " are deleted", SOON, "retention"));
+            effects.add(new Loss(
+                    "with the new log.retention, records older than " + inWords(time) + " are deleted",
+                    SOON,
+                    "retention"));
         }
         long size = number(now, SIZE, -1);
         if (isOn && isLess(size, number(old, SIZE, -1))) {
             effects.add(new Loss(
-                    SIZE + ": of each partition, all but the newest " + size + " bytes are deleted", SOON, "limit"));
+                    "with the new " + SIZE + ", all but the newest " + size + " bytes of each partition are deleted",
+                    SOON,
+                    "size limit"));
         }
         if (isAdded("compact", old, now)) {
-            effects.add(new Loss(POLICY + ": of each key, all records but the newest are deleted", "", "policy"));
+            effects.add(new Loss(
+                    "with the new " + POLICY + ", all but the newest record of each key are deleted",
+                    "",
+                    "cleanup policy"));
         }
         if (isAdded("delete", old, now)) {
             effects.add(new Loss(
-                    POLICY + ": records beyond the retention are deleted, also the newest of their key", "", "policy"));
+                    "with the new " + POLICY
+                            + ", records past the retention limit are deleted, even the newest record of a key",
+                    "",
+                    "cleanup policy"));
         }
         if (isTrue(now, UNCLEAN) && !isTrue(old, UNCLEAN)) {
             effects.add(new Loss(
-                    UNCLEAN + ": when all replicas in sync are down, one that lacks acknowledged records may lead, and"
-                            + " they are lost",
+                    "with " + UNCLEAN + ", acknowledged records can be lost, because an out-of-sync"
+                            + " replica may become leader when all in-sync replicas are down",
                     "",
                     "setting"));
         }

@@ -32,26 +32,25 @@ public final class SettingChanges {
         long now = LossySettings.number(is.settings(), MINIMUM, 1);
         String effect = "";
         if (now > old) {
-            effect += " Topics need " + (now + 1) + " copies for it, internal ones too: those with 2"
-                    + (now > 2 ? " to " + now : "")
-                    + " refuse acks=all while one of their brokers restarts. Keep minInsyncReplicas(" + old
-                    + ") until those that exist have them.";
+            effect += " Topics with 2" + (now > 2 ? " to " + now : "")
+                    + " replicas then reject writes with acks=all while one of"
+                    + " their brokers restarts. Keep minInsyncReplicas(" + old
+                    + ") until all existing topics, including internal ones, have " + (now + 1) + " replicas.";
         }
         // KIP-966.
         if (now != old
                 && before.version().filter(KafkaVersion::keepsFirstMinInsync).isPresent()) {
-            effect +=
-                    " A cluster that was first started with Kafka 4.1 or newer, or whose features were upgraded to it,"
-                            + " keeps its first value until you run: "
-                            + KafkaCommand.of(
-                                    is,
-                                    "kafka-configs",
-                                    KafkaCommand.server(is)
-                                            + " --alter --entity-type brokers --entity-default --add-config " + MINIMUM
-                                            + "=" + now);
+            effect += " If the cluster was created with Kafka 4.1 or newer, or its features were"
+                    + " upgraded to that level, it keeps the original value. To change the value, run: "
+                    + KafkaCommand.of(
+                            is,
+                            "kafka-configs",
+                            KafkaCommand.server(is)
+                                    + " --alter --entity-type brokers --entity-default --add-config " + MINIMUM
+                                    + "=" + now);
         }
         if (!effect.isEmpty()) {
-            findings.note(Effect.DYNAMIC, MINIMUM + " from " + old + " to " + now + "." + effect);
+            findings.note(Effect.DYNAMIC, MINIMUM + " changes from " + old + " to " + now + "." + effect);
         }
     }
 
@@ -63,7 +62,9 @@ public final class SettingChanges {
                 .collect(Collectors.joining(", "));
         if (!changed.isEmpty()) {
             findings.note(
-                    Effect.NONE, changed + ": for new topics only. Those that exist, internal ones too, keep theirs.");
+                    Effect.NONE,
+                    "These changes apply only to new topics: " + changed
+                            + ". Existing topics, including internal ones, do not change.");
         }
     }
 }

@@ -35,8 +35,8 @@ public final class TopicChanges {
                 findings.note(
                         Effect.NONE,
                         "topics[" + topic
-                                + "]: is not described any more, and stays in the cluster as it is. To delete it, describe it as"
-                                + " deleted().");
+                                + "]: is no longer in the description, but stays in the cluster"
+                                + " unchanged. To delete the topic, add it again with deleted().");
             }
         }
         Part clients = files(before, "applications");
@@ -48,10 +48,10 @@ public final class TopicChanges {
                         Effect.DYNAMIC,
                         Login.path(application) + ": "
                                 + (isLast
-                                        ? "keeps its user and its ACLs, since without topics and applications there is no Job to take"
-                                                + " them. Keep one topic until it has."
-                                        : "loses its user, its ACLs and its Secret. Stop it first, or describe both if it has a new"
-                                                + " name."));
+                                        ? "keeps its user and its ACLs, because no Job runs for a description without"
+                                                + " topics and applications. Keep one topic until the Job has removed the user."
+                                        : "loses its user, its ACLs and its Secret. Stop the application first. If"
+                                                + " you are renaming it, keep both names in the description for now."));
             } else if (!clients.at(application, "user").isEmpty()) {
                 rights(Login.path(application), clients.at(application), applications.at(application), findings);
             }
@@ -77,25 +77,28 @@ public final class TopicChanges {
         if (!now.at("deleted").isEmpty()) {
             if (old.at("deleted").isEmpty()) {
                 findings.note(
-                        Effect.ONE_WAY, path + ": the Job deletes it, with all its records. There is no way back.");
+                        Effect.ONE_WAY,
+                        path + ": the Job deletes this topic and all its records. You cannot undo this.");
             }
             return;
         }
         changed("partitions", old, now, (was, is) -> {
             String effect = is > was
-                    ? "Records with a key go to other partitions from then on, and may overtake older ones."
-                    : "Kafka cannot take any away, and the Job will fail. Use " + was + ".";
-            findings.note(Effect.ONE_WAY, path + ".partitions: from " + was + " to " + is + ". " + effect);
+                    ? "New records may then go to a different partition than older"
+                            + " records with the same key, and be consumed out of order."
+                    : "Kafka cannot remove partitions, so the Job will fail. Use " + was + ".";
+            findings.note(Effect.ONE_WAY, path + ".partitions: changes from " + was + " to " + is + ". " + effect);
         });
         changed("replication.factor", old, now, (was, is) -> {
-            String effect = "The Job will fail, since it does not move replicas: do that with"
-                    + " kafka-reassign-partitions, or use " + was + ".";
-            findings.note(Effect.DYNAMIC, path + ".replicationFactor: from " + was + " to " + is + ". " + effect);
+            String effect = "The Job cannot change the replication factor, and will fail."
+                    + " Change it with kafka-reassign-partitions.sh, or use " + was + ".";
+            findings.note(
+                    Effect.DYNAMIC, path + ".replicationFactor: changes from " + was + " to " + is + ". " + effect);
         });
         if (!old.isEmpty()) {
             LossySettings.effects(effective(brokers, old), effective(brokers, now))
                     .forEach(effect -> findings.note(
-                            Effect.ONE_WAY, path + ": " + effect.says().replaceFirst("^log\\.", "") + "."));
+                            Effect.ONE_WAY, path + ": " + effect.says().replaceFirst(" log\\.", " ") + "."));
         }
     }
 
@@ -129,8 +132,8 @@ public final class TopicChanges {
                 findings.note(
                         Effect.DATA_MOVE,
                         path
-                                + ": its partitions may grow at once, but the old brokers have room for that only when"
-                                + " replicas have moved to the new ones. Watch their disks until then.");
+                                + ": its size limit rises immediately, but the old brokers have enough space only"
+                                + " after replicas have moved to the new brokers. Watch the disk usage until then.");
             }
         });
     }
@@ -140,7 +143,7 @@ public final class TopicChanges {
         if (!old.at("user").equals(now.at("user"))) {
             findings.note(
                     Effect.DYNAMIC,
-                    path + ": has another user. Its running clients lose their rights, until they restart.");
+                    path + ": gets a different user. Its running clients lose their permissions until they restart.");
             return;
         }
         if (!old.at("scram").isEmpty()
@@ -148,9 +151,9 @@ public final class TopicChanges {
                 && !password(old).equals(password(now))) {
             findings.note(
                     Effect.DYNAMIC,
-                    path + ": gets the password of another Secret, "
+                    path + ": now takes its password from the Secret "
                             + password(now).text()
-                            + ". Its running clients cannot log in again, until they restart with the Secret "
+                            + ". Its running clients cannot log in again until they restart with the Secret "
                             + now.at("secret").text() + ".");
         }
         for (String use : List.of("consumes", "produces", "describes", "owns", "groups", "transactional.ids")) {
@@ -160,7 +163,7 @@ public final class TopicChanges {
             if (!lost.isEmpty()) {
                 findings.note(
                         Effect.DYNAMIC,
-                        path + ": loses its rights for " + String.join(", ", lost) + " (" + use
+                        path + ": loses its permissions for " + String.join(", ", lost) + " (" + use
                                 + "). Keep them until no client needs them.");
             }
         }
@@ -183,7 +186,7 @@ public final class TopicChanges {
                             .isEmpty())
                     .forEach(name -> findings.first(
                             Effect.RECREATION,
-                            "Secret " + name + ": gets another type, which Kubernetes refuses: delete it first.",
+                            "Secret " + name + ": its type changes, which Kubernetes rejects. Delete the Secret first.",
                             "kubectl -n " + after.namespace() + " delete "
                                     + (other.equals("Secret") ? "secret " : "certificate,secret ")
                                     + name
@@ -197,7 +200,7 @@ public final class TopicChanges {
                 .filter(job -> job(before).filter(old -> !old.equals(job)).isPresent())
                 .ifPresent(job -> findings.first(
                         Effect.NONE,
-                        "The Job that creates topics runs only once. If there is an old one, this deletes it.",
+                        "The Job that creates topics runs only once. Delete any earlier Job with the same name.",
                         "kubectl delete job -n " + after.namespace() + " " + job + " --ignore-not-found"));
     }
 
