@@ -10,6 +10,7 @@ import io.github.kafkak8s.changes.catalogue.Section;
 import io.github.kafkak8s.changes.finding.Effect;
 import io.github.kafkak8s.changes.finding.Finding.Time;
 import io.github.kafkak8s.golden.Samples;
+import io.github.kafkak8s.layout.Layout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -82,64 +83,66 @@ class ChangesPageTest {
         StringBuilder text = new StringBuilder("""
                 # How changes affect a running cluster
 
-                When you run `generate`, it compares the new manifests with the existing ones. It refuses changes that lose data or cut
-                off clients, tells you what to do if Kubernetes does not accept an update, and lists the pods that will restart. Each
-                refusal has a name. To make the change anyway, pass that name:
-                `-Dkafka-k8s.acceptedChanges=voters:shop-broker:4`.
+                These tables list common changes; `generate` refuses those that lose data or cut off clients. See
+                [how it compares manifests and how to accept a refused change](plan.md#accept-a-refused-change). The results come from
+                tests with all pods stopped, so a rolling update can do more harm. The example cluster has three dedicated controllers
+                and three brokers, each with one PersistentVolumeClaim; brokers in *combined mode* are also controllers.
 
-                Each change below was tested:
-
-                - **Kubernetes**: the new manifests were applied to a real API server that had the old ones.
-                - **Kafka** 3.9.1 and 4.3.1: all pods were stopped, then started with the new configuration on their existing volumes.
-                  The topic had a replication factor of 1, so that any data loss was visible.
-
-                `generate` also refuses some changes that passed these tests. In a rolling update, pods with the old and the new
-                configuration run at the same time, which can cause further problems.
-
-                Unless a row says otherwise, the cluster has three brokers with one claim each, and three dedicated controllers.
-                *Combined nodes* are brokers that are also controllers. This page is generated.
+                Unless a row says otherwise, Kubernetes accepts the change and Kafka keeps all data; **bold text** shows what happens if
+                you force the change.
                 """);
         for (Section section : Catalogue.sections()) {
             text.append("\n## ").append(section.title()).append("\n\n");
-            text.append("| Change | `generate` | Kubernetes | Kafka | What to do |\n|---|---|---|---|---|\n");
+            text.append(section.note().isEmpty() ? "" : section.note() + "\n\n");
+            text.append("| Change | What to do | Result |\n|---|---|---|\n");
             for (Change change : section.changes()) {
                 text.append("| ")
                         .append(String.join(
                                 " | ",
                                 change.name(),
-                                said(between(change)),
-                                change.refused().isEmpty() ? "accepts it" : "refuses it",
-                                kafka(change.fate()),
-                                change.advice().isEmpty() ? "Apply it." : change.advice()))
+                                change.advice().isEmpty() ? "Apply it." : change.advice(),
+                                said(change) + kubernetes(change) + kafka(change.fate())))
                         .append(" |\n");
             }
         }
-        return text.toString();
+        return text + "\nThis page is generated.\n";
     }
 
-    private static String said(Changes changes) {
+    private static String said(Change change) {
+        Changes changes = between(change);
         if (!changes.refusals().isEmpty()) {
             return changes.refusals().stream()
                     .map(refusal -> "`" + refusal.harm() + "`")
                     .distinct()
-                    .collect(Collectors.joining(", ", "**refuses it**: ", ""));
+                    .collect(Collectors.joining(", ", "Refused: ", ""));
         }
         if (!changes.remedies().isEmpty()) {
-            return "shows what to do first";
+            return "Needs extra steps";
         }
-        String restarted = changes.notes().stream()
-                .filter(note -> note.matches(".* pods? restarts?, .*"))
-                .map(note -> note.contains("-broker") ? "brokers" : "controllers")
-                .distinct()
-                .collect(Collectors.joining(" and "));
-        return restarted.isEmpty() ? "no pod restarts" : restarted + " restart";
+        List<String> restarted = changes.notes().stream()
+                .filter(note -> note.matches(".* pods? restarts?\\b.*, because of .*"))
+                .map(note -> note.contains("-broker") ? "Brokers" : "Controllers")
+                .toList();
+        if (restarted.size() == Layout.of(change.before()).podSets().size()) {
+            return "All pods restart";
+        }
+        return restarted.isEmpty()
+                ? "No restart"
+                : restarted.stream().distinct().collect(Collectors.joining(" and ", "", " restart"));
+    }
+
+    private static String kubernetes(Change change) {
+        if (change.refused().isEmpty()) {
+            return "";
+        }
+        return between(change).refusals().isEmpty() ? ", or Kubernetes rejects it" : ". Kubernetes rejects it";
     }
 
     private static String kafka(Fate fate) {
         return switch (fate) {
-            case KEPT -> "keeps all data";
-            case LOST -> "**loses data**";
-            case STOPPED -> "**does not start**";
+            case KEPT -> "";
+            case LOST -> ". **Data loss**";
+            case STOPPED -> ". **Kafka does not start**";
         };
     }
 }

@@ -45,7 +45,12 @@ public final class Catalogue {
     /** Claim templates and the name of the headless service are immutable; the API server names no more than this. */
     private static final String TEMPLATE = "StatefulSet: spec";
 
-    private static final String COPY = "Create a new cluster, and copy the topics to it.";
+    private static final String COPY = "Copy the topics to a new cluster.";
+    private static final String POOL = "Move to a new pool.";
+    private static final String REBALANCE = "Add [`rebalancing(…)`](scaling.md) to move replicas to the new brokers.";
+    private static final String DISKS = "To *move to a new pool*, add a `brokerPool(…)` and empty the old"
+            + " brokers with [`leaving(…)`](scaling.md). That option cannot empty brokers in combined"
+            + " mode, or the first broker of `brokers(…)`; use `kafka-reassign-partitions.sh` there.";
 
     private Catalogue() {}
 
@@ -53,8 +58,8 @@ public final class Catalogue {
     public static List<Section> sections() {
         return List.of(
                 new Section("Settings and versions", everyDay()),
-                new Section("More and fewer brokers", size()),
-                new Section("Disks", storage()),
+                new Section("Number of brokers", size()),
+                new Section("Disks", DISKS, storage()),
                 new Section("Controllers and ZooKeeper", coordination()),
                 new Section("Encryption and clients", security()),
                 new Section("Names, addresses and ids", names()));
@@ -69,125 +74,106 @@ public final class Catalogue {
 
     private static List<Change> everyDay() {
         return List.of(
-                brokers("Change the log retention", DEDICATED, b -> b.config(c -> c.logRetention(Duration.ofDays(3))))
-                        .advice("Kafka soon deletes older records of topics that do not set their own retention."),
+                brokers("Shorten the retention", DEDICATED, b -> b.config(c -> c.logRetention(Duration.ofDays(3))))
+                        .advice(
+                                "Check your topics first. Kafka soon deletes older records, unless a topic sets its own retention."),
                 brokers(
                         "Increase the memory",
                         DEDICATED,
                         b -> b.resources(Resources.of(Cpu.cores(2), Size.gibibytes(4)))),
-                Change.of("Upgrade Kafka to a new patch version", SMALL.version(KafkaVersion.of("4.3.0")), SMALL)
-                        .advice("Apply it. Dedicated controllers restart, too."),
-                Change.of("Upgrade Kafka to a new minor or major version", SMALL.version(KafkaVersion.V3_9_1), SMALL)
-                        .advice(
-                                "Dedicated controllers restart, too. When all pods run and you are sure that you will not downgrade,"
-                                        + " run the command that `generate` shows: `kafka-features.sh … upgrade`."),
-                Change.of(
-                                "Downgrade Kafka to an older minor or major version",
-                                SMALL,
-                                SMALL.version(KafkaVersion.V3_9_1))
+                Change.of("Upgrade Kafka (patch)", SMALL.version(KafkaVersion.of("4.3.0")), SMALL),
+                Change.of("Upgrade Kafka (minor or major)", SMALL.version(KafkaVersion.V3_9_1), SMALL)
+                        .advice("Apply it. When you are sure that you will not downgrade, run"
+                                + " the `kafka-features.sh` command that `generate` prints."),
+                Change.of("Downgrade Kafka (minor or major)", SMALL, SMALL.version(KafkaVersion.V3_9_1))
                         .fate(Fate.STOPPED)
                         .advice(
-                                "You can downgrade only if `kafka-features.sh … describe` shows a `metadata.version` of the older version. A"
-                                        + " cluster that was created with the newer version never does."),
-                Change.of(
-                        "Pull images from a registry mirror",
-                        DEDICATED,
-                        DEDICATED.registryMirror("registry.example.com/mirror")),
+                                "Accept it only if `kafka-features.sh … describe` still shows the older `metadata.version`."),
+                Change.of("Use a registry mirror", DEDICATED, DEDICATED.registryMirror("registry.example.com/mirror")),
                 Change.of(
                         "Enable metrics",
                         DEDICATED,
                         DEDICATED.metrics(Metrics.jmxSidecar(Image.of("registry.example.com/jmx-exporter:1.6.0")))),
                 brokers(
-                        "Require a separate node for each broker",
+                        "Require one node per broker",
                         DEDICATED,
                         b -> b.placement(Placement.separate(Topology.HOST).spread(Topology.ZONE))),
                 brokers(
                                 "Set a rack",
                                 DEDICATED,
                                 b -> b.rack(Rack.ofZone(Image.of("registry.example.com/kubectl:1.34.0"))))
-                        .advice("Existing partitions do not move. Reassign them."),
+                        .advice("Existing replicas do not move. After the restart, add"
+                                + " [`rebalancing(…)`](scaling.md), or rerun its Job."),
                 brokers(
-                                "Reduce the replication factor from 3 to 2",
+                                "Lower the default replication factor",
                                 DEDICATED,
                                 b -> b.config(c -> c.defaultReplicationFactor(2)))
-                        .advice("Existing topics keep their replicas. Reassign them."));
+                        .advice("For existing topics, use `kafka-reassign-partitions.sh`."));
     }
 
     private static List<Change> size() {
         return List.of(
-                brokers("3 → 5 brokers", DEDICATED, b -> b.count(5))
-                        .advice("Existing partitions do not move. Reassign some of them to the new brokers."),
+                brokers("3 → 5 brokers", DEDICATED, b -> b.count(5)).advice(REBALANCE),
                 Change.of("5 → 3 brokers", DEDICATED.brokers(Brokers.of(5)), DEDICATED)
                         .fate(Fate.LOST)
-                        .advice("First move all replicas away from the brokers that you remove."),
-                Change.of("1 → 3 combined nodes", SMALL, COMBINED)
+                        .advice("First empty two brokers with [`leaving(2)`](scaling.md)."),
+                Change.of("1 → 3 brokers in combined mode", SMALL, COMBINED)
                         .fate(Fate.LOST)
-                        .advice("Keep one node, and add a `brokerPool(…)`."),
-                brokers("3 → 5 combined nodes", COMBINED, b -> b.count(5))
-                        .advice("Keep three nodes, and add a `brokerPool(…)`."),
-                Change.of("3 → 1 combined nodes", COMBINED, SMALL)
+                        .advice("Add a `brokerPool(…)` instead."),
+                brokers("3 → 5 brokers in combined mode", COMBINED, b -> b.count(5))
+                        .advice("Add a `brokerPool(…)` instead."),
+                Change.of("3 → 1 brokers in combined mode", COMBINED, SMALL)
                         .fate(Fate.LOST)
                         .advice("Keep three."),
                 Change.of("Add a broker pool", DEDICATED, DEDICATED.brokerPool("bulk", bulk()))
-                        .advice("Existing partitions do not move. Reassign some of them to the new brokers."),
+                        .advice(REBALANCE),
                 Change.of("Remove a broker pool", DEDICATED.brokerPool("bulk", bulk()), DEDICATED)
                         .fate(Fate.LOST)
-                        .advice("First move all replicas away from its brokers."),
+                        .advice("First empty it with [`leaving(…)`](scaling.md)."),
                 Change.of(
                                 "Rename a broker pool",
                                 DEDICATED.brokerPool("bulk", bulk()),
                                 DEDICATED.brokerPool("large", bulk()))
                         .fate(Fate.LOST)
-                        .advice(
-                                "Keep the name. Or add a pool with different node ids, move the replicas to it, then remove the old pool."));
+                        .advice("Keep the name, or [move to a new pool](#disks) with different node ids."));
     }
 
     private static List<Change> storage() {
         return List.of(
-                brokers("Increase the size of claims", DEDICATED, b -> b.storage(TWENTY))
+                brokers("Enlarge claims", DEDICATED, b -> b.storage(TWENTY))
                         .refused(TEMPLATE)
-                        .advice("Add `grownFrom(…)` with the old size."),
-                brokers(
-                                "Increase the size of claims, with `grownFrom`",
-                                DEDICATED,
-                                b -> b.storage(TWENTY.grownFrom(TEN.size())))
+                        .advice("Add [`grownFrom(…)`](storage.md) with the old size."),
+                brokers("Enlarge claims with `grownFrom`", DEDICATED, b -> b.storage(TWENTY.grownFrom(TEN.size())))
                         .refused("PersistentVolumeClaim: .spec.resources.requests.storage (conflict)")
-                        .advice("Apply this update with `kubectl apply --server-side --force-conflicts -k .`."),
-                Change.of(
-                                "Reduce the size of claims",
-                                DEDICATED.brokers(Brokers.of(3).storage(TWENTY)),
-                                DEDICATED)
+                        .advice("Run `kubectl apply` with `--server-side --force-conflicts`."),
+                Change.of("Shrink claims", DEDICATED.brokers(Brokers.of(3).storage(TWENTY)), DEDICATED)
                         .refused(TEMPLATE)
-                        .advice("Claims cannot shrink. Add a pool with smaller claims, and move the replicas to it."),
+                        .advice(POOL),
                 brokers("Change the StorageClass", DEDICATED, b -> b.storage(TEN.storageClass("fast")))
                         .refused(TEMPLATE)
-                        .advice(
-                                "Existing claims keep their class. Add a pool with the new class, and move the replicas to it."),
+                        .advice(POOL),
                 brokers(
-                                "Change labels or annotations of claims",
+                                "Label or annotate claims",
                                 DEDICATED,
                                 b -> b.storage(TEN.label("team", "shop").annotation("example.com/backup", "daily")))
-                        .advice(
-                                "Only new StatefulSets get them. For claims that exist, use `kubectl label` and `kubectl annotate`."),
+                        .advice("Only new StatefulSets get the change. Edit existing claims with `kubectl`."),
                 brokers("Add a second disk", DEDICATED, b -> b.storage(Storage.jbod(TEN, TEN)))
                         .refused(TEMPLATE)
-                        .advice(
-                                "Add a pool that has more disks. Or accept the change, delete the StatefulSet without its pods, apply, and delete the"
-                                        + " pods one by one, the first one first."),
+                        .advice("Move to a new pool, or accept it and follow the steps that `generate` prints."),
                 Change.of("Remove a disk", DEDICATED.brokers(Brokers.of(3).storage(Storage.jbod(TEN, TEN))), DEDICATED)
                         .refused(TEMPLATE)
                         .fate(Fate.LOST)
                         .advice("First move all replicas to the remaining disk."),
                 Change.of(
-                                "Replace `emptyDir` with claims",
+                                "`emptyDir` → claims",
                                 DEDICATED.brokers(
                                         Brokers.of(3).storage(Storage.emptyDir().acceptDataLoss())),
                                 DEDICATED)
                         .refused(TEMPLATE)
                         .fate(Fate.LOST)
-                        .advice("Add a pool with claims, and move the replicas to it."),
+                        .advice(POOL),
                 brokers(
-                                "Replace claims with `emptyDir`",
+                                "Claims → `emptyDir`",
                                 DEDICATED,
                                 b -> b.storage(Storage.emptyDir().acceptDataLoss()))
                         .refused(TEMPLATE)
@@ -195,55 +181,52 @@ public final class Catalogue {
                         .advice("Keep the claims."),
                 brokers("Change the mount path", DEDICATED, b -> b.mountPath("/var/lib/kafka/records")),
                 brokers(
-                                "Change the log directory on the volume",
+                                "Change the log directory",
                                 DEDICATED,
                                 b -> b.config(c -> c.set("log.dirs", "/var/lib/kafka/data/records")))
                         .fate(Fate.STOPPED)
                         .advice("Keep the directory."),
-                brokers("Add a separate disk for metadata", DEDICATED, b -> b.metadataStorage(TEN))
+                brokers("Add a metadata disk", DEDICATED, b -> b.metadataStorage(TEN))
                         .refused(TEMPLATE)
                         .fate(Fate.STOPPED)
-                        .advice("Keep the metadata where it is. A new pool can have a separate disk from the start."),
+                        .advice(POOL),
                 Change.of(
-                                "Remove the separate disk for metadata",
+                                "Remove the metadata disk",
                                 DEDICATED.brokers(Brokers.of(3).metadataStorage(TEN)),
                                 DEDICATED)
                         .refused(TEMPLATE)
-                        .advice("Delete the StatefulSet without its pods, then apply."),
+                        .advice("Follow the steps that `generate` prints."),
                 Change.of(
-                                "Remove the separate disk for metadata of combined nodes",
+                                "Remove the metadata disk in combined mode",
                                 COMBINED.brokers(Brokers.of(3).metadataStorage(TEN)),
                                 COMBINED)
                         .refused(TEMPLATE)
                         .fate(Fate.LOST)
                         .advice("Keep the disk."),
-                brokers(
-                                "Delete claims when brokers are removed",
-                                DEDICATED,
-                                b -> b.claimRetention(Policy.RETAIN, Policy.DELETE))
-                        .advice("Keep the claims, and delete unused ones by hand."));
+                brokers("Delete claims on scale-down", DEDICATED, b -> b.claimRetention(Policy.RETAIN, Policy.DELETE))
+                        .advice("Delete unused claims by hand."));
     }
 
     private static List<Change> coordination() {
         return List.of(
-                Change.of("1 combined node → dedicated controller", SMALL, SMALL.coordination(KRaft.dedicated(1)))
+                Change.of("Combined mode → 1 dedicated controller", SMALL, SMALL.coordination(KRaft.dedicated(1)))
                         .fate(Fate.LOST)
                         .advice(COPY),
-                Change.of("3 combined nodes → dedicated controllers", COMBINED, DEDICATED)
+                Change.of("Combined mode → 3 dedicated controllers", COMBINED, DEDICATED)
                         .fate(Fate.LOST)
                         .advice(COPY),
-                Change.of("Dedicated controllers → combined nodes", DEDICATED, COMBINED)
+                Change.of("Dedicated controllers → combined mode", DEDICATED, COMBINED)
                         .advice(COPY),
                 Change.of("3 → 5 dedicated controllers", DEDICATED, COMBINED.coordination(KRaft.dedicated(5)))
-                        .advice("Keep three."),
+                        .advice("First apply [`dynamicQuorum()`](scaling.md) (Kafka 4.2 or newer), then accept it."),
                 Change.of("1 → 3 dedicated controllers", COMBINED.coordination(KRaft.dedicated(1)), DEDICATED)
                         .fate(Fate.LOST)
                         .advice(COPY),
                 Change.of("3 → 5 ZooKeeper servers", ZOOKEEPER, ZOOKEEPER.coordination(ZooKeeper.ensemble(5)))
                         .advice("Keep three."),
-                Change.of("ZooKeeper → KRaft controllers", ZOOKEEPER, ZOOKEEPER.coordination(KRaft.dedicated(3)))
+                Change.of("ZooKeeper → KRaft", ZOOKEEPER, ZOOKEEPER.coordination(KRaft.dedicated(3)))
                         .fate(Fate.STOPPED)
-                        .advice("Take the phases of a [migration](migration.md)."));
+                        .advice("Use [`KRaft.migration(…)`](migration.md)."));
     }
 
     private static List<Change> security() {
@@ -255,44 +238,42 @@ public final class Catalogue {
         Listener client = Listener.plaintext("client", 9092);
         return List.of(
                 Change.of("Turn on TLS at once", DEDICATED, secured)
-                        .advice("Take three steps: `TlsStep.OFFERED`, `TlsStep.USED`, then none."),
-                Change.of("Turn on TLS, first step", DEDICATED, offered).advice("Wait until all pods have restarted."),
-                Change.of("Turn on TLS, second step", offered, used)
+                        .advice("Use the three steps below; see [listeners.md](listeners.md)."),
+                Change.of("TLS step 1: `TlsStep.OFFERED`", DEDICATED, offered)
+                        .advice("Wait until all pods have restarted."),
+                Change.of("TLS step 2: `TlsStep.USED`", offered, used)
+                        .advice("After the restart, create users and ACLs, and move clients to a TLS listener."),
+                Change.of("TLS step 3: remove `step(…)`", used, secured)
                         .advice(
-                                "Wait again. Create users and their ACLs, and move the clients to a listener with TLS."),
-                Change.of("Turn on TLS, last step", used, secured)
-                        .advice(
-                                "Clients without TLS are cut off: accept it when none is left. Or keep their listener, with ACLs for `User:ANONYMOUS`."),
+                                "Accept it when all clients use TLS, or keep the old listener with ACLs for `User:ANONYMOUS`."),
                 Change.of(
-                                "Certificates of another Secret or issuer",
+                                "Change the certificate's Secret or issuer",
                                 secured,
                                 secured.security(s -> s.certificates(
                                         Certificates.secret("other").subject("CN=shop"))))
-                        .advice("Accept it if the same CA has signed. Otherwise stop all pods before you apply it."),
+                        .advice("Accept it. If the CA changes, stop all pods before you apply it."),
                 Change.of(
-                                "Another subject of the certificate",
+                                "Change the certificate's subject",
                                 secured,
                                 secured.security(s -> s.certificates(
                                         Certificates.secret("shop-tls").subject("CN=b"))))
-                        .advice(
-                                "First add the new subject to `superUsers(…)`, and keep the old one there for a while."),
-                Change.of("Turn off TLS", secured, DEDICATED).advice("Take the same steps in reverse order."),
+                        .advice("First list both subjects in `superUsers(…)`."),
+                Change.of("Turn off TLS", secured, DEDICATED).advice("Apply the three steps in reverse order."),
                 Change.of(
-                                "Let in the clients of another namespace only",
+                                "Allow only another namespace",
                                 DEDICATED,
                                 DEDICATED.listeners(client.peers(NetworkPeer.namespace("shop"))))
-                        .advice(
-                                "Add `NetworkPeer.ownNamespace()` to the peers, unless no client of that namespace is left."),
-                Change.of("Let in the clients of all namespaces", DEDICATED, DEDICATED.listeners(client.anyPeer())),
+                        .advice("To keep existing clients, add `NetworkPeer.ownNamespace()`."),
+                Change.of("Allow all namespaces", DEDICATED, DEDICATED.listeners(client.anyPeer())),
                 Change.of("Create NetworkPolicies", DEDICATED.networking(n -> n.networkPolicies(false)), DEDICATED)
-                        .advice("Name the clients as `peers(…)` of their listener, or keep everyone with `anyPeer()`."),
+                        .advice("List the clients in [`peers(…)`](listeners.md), or use `anyPeer()`."),
                 Change.of(
                                 "Remove a listener",
                                 DEDICATED.listeners(client, Listener.plaintext("batch", 9096)),
                                 DEDICATED)
                         .advice("First move its clients to another listener."),
                 Change.of(
-                                "Change the port of a listener",
+                                "Change a listener's port",
                                 DEDICATED,
                                 DEDICATED.listeners(Listener.plaintext("client", 9099)))
                         .advice("Add a second listener, move the clients to it, then remove the first."));
@@ -305,48 +286,45 @@ public final class Catalogue {
                         .advice("Keep the name."),
                 Change.of("Rename the cluster, but not its StatefulSet", NAMED, NAMED.name("store"))
                         .refused(TEMPLATE)
-                        .advice("Keep the name. Otherwise, all running pods lose their DNS names at once."),
+                        .advice("Keep the name, or pods lose their DNS names."),
                 Change.of("Change the namespace", DEDICATED, DEDICATED.namespace("shop"))
                         .fate(Fate.LOST)
                         .advice(COPY),
-                Change.of("Also generate the Namespace", DEDICATED, DEDICATED.namespace(Namespace.created("kafka")))
-                        .advice("From now on, `kubectl delete -k` also deletes all claims."),
-                brokers("Rename the StatefulSet of the brokers", DEDICATED, b -> b.name("kafka"))
+                Change.of("Generate the Namespace", DEDICATED, DEDICATED.namespace(Namespace.created("kafka")))
+                        .advice("Apply it. From now on, `kubectl delete -k` also deletes all claims."),
+                brokers("Rename the broker StatefulSet", DEDICATED, b -> b.name("kafka"))
                         .fate(Fate.LOST)
                         .advice("Keep the name."),
                 Change.of(
-                                "Rename the StatefulSet of the controllers",
+                                "Rename the controller StatefulSet",
                                 DEDICATED,
                                 COMBINED.coordination(KRaft.dedicated(3).name("controller")))
                         .fate(Fate.LOST)
                         .advice("Keep the name."),
-                brokers("Rename the headless service", DEDICATED, b -> b.serviceName("kafka"))
+                brokers("Rename the headless Service", DEDICATED, b -> b.serviceName("kafka"))
                         .refused(TEMPLATE)
-                        .advice(
-                                "Delete the StatefulSet without its pods, then apply. Keep the old service until all pods"
-                                        + " have restarted."),
-                brokers("Rename the headless service of combined nodes", COMBINED, b -> b.serviceName("kafka"))
+                        .advice("Follow the steps that `generate` prints."),
+                brokers("Rename the headless Service in combined mode", COMBINED, b -> b.serviceName("kafka"))
                         .refused(TEMPLATE)
-                        .advice("Keep the name, or stop all pods before you apply it."),
+                        .advice("Keep the name, or accept it and stop all pods before you apply it."),
                 Change.of(
-                                "Rename the bootstrap service",
+                                "Rename the bootstrap Service",
                                 DEDICATED,
                                 DEDICATED.networking(n -> n.bootstrapService("kafka")))
-                        .advice(
-                                "First let the clients use other addresses, such as those of the headless service. Then accept the change."),
+                        .advice("Move clients to the headless Service, then accept the change."),
                 Change.of(
                                 "Change the cluster domain",
                                 DEDICATED,
                                 DEDICATED.networking(n -> n.clusterDomain("example.com")))
-                        .advice("Stop all pods before you apply it."),
+                        .advice("Keep the domain, or accept it and stop all pods before you apply it."),
                 Change.of("Change the cluster id", DEDICATED, DEDICATED.clusterId("MkU3OEVBNTcwNTJENDM2Qg"))
                         .fate(Fate.STOPPED)
                         .advice("Keep the id."),
-                brokers("Change the node ids of the brokers", DEDICATED, b -> b.firstNodeId(100))
+                brokers("Change broker ids", DEDICATED, b -> b.firstNodeId(100))
                         .fate(Fate.STOPPED)
                         .advice("Keep the ids."),
                 Change.of(
-                                "Change the node ids of the controllers",
+                                "Change controller ids",
                                 DEDICATED,
                                 COMBINED.coordination(KRaft.dedicated(3).firstNodeId(2000)))
                         .fate(Fate.STOPPED)
