@@ -126,13 +126,13 @@ public final class ApplicationRules {
                 .filter(listener -> !listener.isOutside())
                 .map(listener -> listener.name())
                 .collect(Collectors.joining(", "));
+        String fix = names.isEmpty() ? "Add Listener.scram(\"client\", 9092)." : "Use one of " + names + ".";
         here.addIf(
                 login.application()
                         .listener()
                         .filter(name -> !name.equals(login.listener().name()))
                         .isPresent(),
-                "\"" + login.application().listener().orElse("") + "\" is not a listener of this cluster. Use one of "
-                        + names + ".");
+                "\"" + login.application().listener().orElse("") + "\" is not a listener of this cluster. " + fix);
         here.addIf(login.isInherited(), WITHOUT_TLS);
         here.addIf(
                 login.listener().tokens().isPresent()
@@ -142,7 +142,7 @@ public final class ApplicationRules {
         here.addIf(
                 login.listener().isOutside(),
                 "advertises addresses outside Kubernetes, but the application runs inside. "
-                        + (names.isEmpty() ? "Add Listener.scram(\"client\", 9092)." : "Use one of " + names + "."));
+                        + fix);
         here.addIf(
                 login.user().isEmpty()
                         && layout.hasAcls()

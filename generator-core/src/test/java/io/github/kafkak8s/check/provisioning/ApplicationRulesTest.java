@@ -163,6 +163,15 @@ class ApplicationRulesTest {
         assertThat(problems(cluster)).isEqualTo(message);
     }
 
+    @Test
+    void withoutAListenerInsideTheFixIsToAddOne() {
+        KafkaCluster outside = SECURED.listeners(Listener.scram("public", 9094).access(Access.loadBalancers("example.com")))
+                .applications(BILLING.listener("client"));
+
+        assertThat(problems(outside))
+                .contains("\"client\" is not a listener of this cluster. Add Listener.scram(\"client\", 9092).");
+    }
+
     /** Without a login, they could do nothing. */
     @Test
     void applicationsLogInWhereThereAreAcls() {
