@@ -17,7 +17,7 @@ brokers.md:
   sections:
     Brokers: [Brokers]
     Any broker setting: [BrokerConfig, Settings]
-    Defaults of topics: [TopicSettings, Compression, TimestampType]
+    Topic defaults: [TopicSettings, Compression, TimestampType]
     Internal topics: [InternalTopicSettings]
     Retention and segments: [LogSettings, CleanupPolicy]
     Compaction: [LogCleanerSettings]
@@ -38,24 +38,24 @@ listeners.md:
     Listeners: [Listener, SecurityProtocol]
     Logins with OAuth tokens: [Tokens]
     Access from outside: [Access]
-    Who may connect: [NetworkPeer]
+    Allowed clients: [NetworkPeer]
     Encryption, logins and ACLs: [Security, TlsStep]
     Certificates: [Certificates]
-    Connections of a cluster that is taken over: [Inherited]
+    Inherited connections: [Inherited]
 storage.md:
   title: Storage
   sections:
     Kinds of storage: [Storage]
     Claims: [Claim, AccessMode, ClaimRetention]
-    Directories of the pod: [EmptyDir]
-    Disks of nodes: [LocalVolume]
+    Temporary storage: [EmptyDir]
+    Local disks: [LocalVolume]
     StorageClasses: [StorageClass]
   parts: [Volume, ExistingClaim, HostPathVolumes, LocalVolumes, Jbod]
 placement.md:
   title: Placement
   sections:
     Nodes: [Placement, Topology]
-    Labels of nodes: [NodeLabels]
+    Node labels: [NodeLabels]
     Taints: [Toleration]
     Racks: [Rack]
   parts: [SchedulingClasses]
@@ -65,10 +65,10 @@ pods.md:
     Brokers, controllers and ZooKeeper servers: [PodGroup, Extensible, GarbageCollector]
     CPU and memory: [Resources]
     Images: [Image, KafkaScripts]
-    Further containers: [ExtraContainer]
-    Further volumes: [PodVolume]
+    Extra containers: [ExtraContainer]
+    Extra volumes: [PodVolume]
     Environment variables: [EnvironmentSource]
-    Users of containers: [PodSecurity]
+    User and group ids: [PodSecurity]
   parts: [PodSettings, Additions, Environment, EnvironmentReference, HostAlias, ImageReference, Jvm, Mount, NamedPort]
 topics.md:
   title: Topics and applications
@@ -76,7 +76,7 @@ topics.md:
     Topics: [Topic]
     Applications: [Application]
     The Job: [Provisioning]
-    Limits of topics: [TopicLimits]
+    Topic limits: [TopicLimits]
 companions.md:
   title: Metrics and companions
   sections:
@@ -89,5 +89,5 @@ companions.md:
     Telegraf: [Telegraf]
     Kontrol: [KontrolAgent]
     Your own companion: [Companion]
-    What a companion knows of its cluster: [ClusterAccess]
+    Cluster details for companions: [ClusterAccess]
   parts: [CompanionSettings]

@@ -83,13 +83,12 @@ class ChangesPageTest {
         StringBuilder text = new StringBuilder("""
                 # How changes affect a running cluster
 
-                These tables list common changes; `generate` refuses those that lose data or cut off clients. See
-                [how it compares manifests and how to accept a refused change](plan.md#accept-a-refused-change). The results come from
-                tests with all pods stopped, so a rolling update can do more harm. The example cluster has three dedicated controllers
-                and three brokers, each with one PersistentVolumeClaim; brokers in *combined mode* are also controllers.
+                `generate` refuses changes that lose data or cut off clients. You can [accept a refused change](plan.md#accept-a-refused-change),
+                but first read the **bold text**, which shows what then happens. These results were tested with all pods stopped, so a rolling
+                update can do more harm.
 
-                Unless a row says otherwise, Kubernetes accepts the change and Kafka keeps all data; **bold text** shows what happens if
-                you force the change.
+                The example cluster has three dedicated controllers and three brokers, each with one PersistentVolumeClaim. In *combined mode*,
+                the brokers are also the controllers.
                 """);
         for (Section section : Catalogue.sections()) {
             text.append("\n## ").append(section.title()).append("\n\n");
@@ -117,7 +116,7 @@ class ChangesPageTest {
                     .collect(Collectors.joining(", ", "Refused: ", ""));
         }
         if (!changes.remedies().isEmpty()) {
-            return "Needs extra steps";
+            return "Allowed";
         }
         List<String> restarted = changes.notes().stream()
                 .filter(note -> note.matches(".* pods? restarts?\\b.*, because of .*"))
@@ -135,7 +134,7 @@ class ChangesPageTest {
         if (change.refused().isEmpty()) {
             return "";
         }
-        return between(change).refusals().isEmpty() ? ", or Kubernetes rejects it" : ". Kubernetes rejects it";
+        return between(change).refusals().isEmpty() ? ". Kubernetes rejects a plain `apply`" : ". Kubernetes rejects it";
     }
 
     private static String kafka(Fate fate) {

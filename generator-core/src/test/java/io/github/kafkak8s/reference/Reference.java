@@ -28,7 +28,7 @@ final class Reference {
 
     private static final String PARTS = """
 
-            ## Types that options make
+            ## Other types
 
             You rarely need to name these types in a description. Most of them hold the values that you set with the methods above.
 

@@ -60,7 +60,7 @@ public record EmptyDir(Optional<Size> sizeLimit, Medium medium, boolean dataLoss
      * </ul>
      *
      * <p>Caution: the guarantee holds only while all replicas are in sync, and does not cover topics created with a lower replication
-     * factor. A rolling update empties one pod after another, without waiting for replicas to catch up.
+     * factor. A rolling update empties one pod after another, and waits until each broker has copied its replicas back.
      */
     public EmptyDir survivesLossOf(int pods) {
         return Copy.withPresent(this, EmptyDir::survives, pods);

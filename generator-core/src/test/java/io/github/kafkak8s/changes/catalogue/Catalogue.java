@@ -49,8 +49,8 @@ public final class Catalogue {
     private static final String POOL = "Move to a new pool.";
     private static final String REBALANCE = "Add [`rebalancing(…)`](scaling.md) to move replicas to the new brokers.";
     private static final String DISKS = "To *move to a new pool*, add a `brokerPool(…)` and empty the old"
-            + " brokers with [`leaving(…)`](scaling.md). That option cannot empty brokers in combined"
-            + " mode, or the first broker of `brokers(…)`; use `kafka-reassign-partitions.sh` there.";
+            + " brokers with [`leaving(…)`](scaling.md). For brokers in combined mode, and for the first broker"
+            + " of `brokers(…)`, use `kafka-reassign-partitions.sh` instead.";
 
     private Catalogue() {}
 
@@ -238,7 +238,7 @@ public final class Catalogue {
         Listener client = Listener.plaintext("client", 9092);
         return List.of(
                 Change.of("Turn on TLS at once", DEDICATED, secured)
-                        .advice("Use the three steps below; see [listeners.md](listeners.md)."),
+                        .advice("Take the [three steps](listeners.md#turn-on-tls-for-a-running-cluster) below."),
                 Change.of("TLS step 1: `TlsStep.OFFERED`", DEDICATED, offered)
                         .advice("Wait until all pods have restarted."),
                 Change.of("TLS step 2: `TlsStep.USED`", offered, used)
