@@ -16,8 +16,8 @@ public record ChartInfo(String version, List<Maintainer> maintainers) {
         Objects.requireNonNull(version, "version is null");
         maintainers = List.copyOf(maintainers);
         if (!ChartVersion.isSemVer(version)) {
-            throw new IllegalArgumentException(
-                    "chart version: \"" + version + "\" is not SemVer 2 without build metadata; use one such as 1.2.3");
+            throw new IllegalArgumentException("chart version: \"" + version
+                    + "\" must be a SemVer 2 version without build metadata, such as 1.2.3");
         }
     }
 
@@ -43,7 +43,7 @@ public record ChartInfo(String version, List<Maintainer> maintainers) {
             Objects.requireNonNull(email, "email is null");
             Objects.requireNonNull(url, "url is null");
             if (name.isBlank()) {
-                throw new IllegalArgumentException("name of a maintainer: is blank; Helm requires one");
+                throw new IllegalArgumentException("maintainer name: is blank, but Helm requires a name");
             }
         }
     }

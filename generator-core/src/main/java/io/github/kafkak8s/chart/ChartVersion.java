@@ -46,7 +46,9 @@ public final class ChartVersion {
      */
     public static String of(String mavenVersion) {
         if (!ALLOWED.matcher(mavenVersion).matches()) {
-            throw refused(mavenVersion, "it may hold letters, digits and . - _ + and starts with a letter or a digit");
+            throw refused(
+                    mavenVersion,
+                    "it must start with a letter or a digit, and contain only letters, digits and \".-_+\"");
         }
         String version = RELEASE.matcher(mavenVersion).replaceFirst("");
         Matcher parts = LENIENT.matcher(version);
@@ -74,7 +76,7 @@ public final class ChartVersion {
     private static String number(String version, String digits) {
         String number = digits == null ? "0" : withoutLeadingZeros(digits);
         if (number.length() > MAX_DIGITS) {
-            throw refused(version, "its numbers have at most " + MAX_DIGITS + " digits");
+            throw refused(version, "each number can have at most " + MAX_DIGITS + " digits");
         }
         return number;
     }
@@ -85,6 +87,6 @@ public final class ChartVersion {
 
     private static IllegalArgumentException refused(String version, String rule) {
         return new IllegalArgumentException("project version: \"" + version
-                + "\" cannot become the version of a Helm chart: " + rule + ". Set one such as 1.2.3.");
+                + "\" cannot become the version of a Helm chart: " + rule + ". Use a version such as 1.2.3.");
     }
 }

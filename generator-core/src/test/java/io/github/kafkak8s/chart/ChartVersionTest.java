@@ -61,8 +61,9 @@ class ChartVersionTest {
     void refusesWhatIsNoVersion(String maven) {
         assertThatThrownBy(() -> ChartVersion.of(maven))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("project version: \"" + maven + "\" cannot become the version of a Helm chart: it may hold"
-                        + " letters, digits and . - _ + and starts with a letter or a digit. Set one such as 1.2.3.");
+                .hasMessage(
+                        "project version: \"" + maven + "\" cannot become the version of a Helm chart: it must start"
+                                + " with a letter or a digit, and contain only letters, digits and \".-_+\". Use a version such as 1.2.3.");
     }
 
     @ParameterizedTest
@@ -70,7 +71,7 @@ class ChartVersionTest {
     void refusesNumbersThatHelmCannotRead(String maven) {
         assertThatThrownBy(() -> ChartVersion.of(maven))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("its numbers have at most 18 digits");
+                .hasMessageContaining("each number can have at most 18 digits");
     }
 
     @Test
@@ -104,7 +105,7 @@ class ChartVersionTest {
     void aChartTakesNoOtherVersion() {
         assertThatThrownBy(() -> new ChartInfo("1.0", List.of()))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("chart version: \"1.0\" is not SemVer 2 without build metadata; use one such as 1.2.3");
+                .hasMessage("chart version: \"1.0\" must be a SemVer 2 version without build metadata, such as 1.2.3");
     }
 
     /** Precedence by item 11 of SemVer 2. */

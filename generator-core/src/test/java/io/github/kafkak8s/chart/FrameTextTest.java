@@ -16,7 +16,7 @@ class FrameTextTest {
     @Test
     void portsThatAreAddedAreOpen() {
         assertThat(notes("additions"))
-                .contains("Everyone may connect to the ports that the description adds: 19091 (grpc), 8080 (http).\n");
+                .contains("Anyone can connect to the ports that the description adds: 19091 (grpc), 8080 (http).\n");
         assertThat(notes("combined")).doesNotContain("that the description adds");
     }
 
@@ -26,7 +26,7 @@ class FrameTextTest {
                 .contains("\n- the Secret `tsdb`\n- the Secret `ui`, with `password` and `username`\n");
         assertThat(notes("companions"))
                 .contains(
-                        "{{- if .Values.companions.kafbatUi.enabled }}\n\nConnect to kafbat-ui at localhost:8080 while this runs:")
+                        "{{- if .Values.companions.kafbatUi.enabled }}\n\nTo open kafbat-ui at localhost:8080, keep this command running:")
                 .contains("port-forward service/{{ include \"kafka-k8s.companions.fullname\" . }}-kafbat-ui 8080\n")
                 .doesNotContain("kafka-exporter");
     }
@@ -49,11 +49,13 @@ class FrameTextTest {
     @Test
     void claimsWithoutTheOtherHalfAreOfNoUse() {
         assertThat(readme("fast-disks"))
-                .contains("`helm uninstall` keeps the claims of ZooKeeper, but the records are in emptyDir")
+                .contains(
+                        "`helm uninstall` keeps the PersistentVolumeClaims of ZooKeeper, but the records are in emptyDir")
                 .doesNotContain("uses the existing data");
-        assertThat(notes("fast-disks")).contains("\nhelm uninstall keeps the claims of ZooKeeper, but the records");
+        assertThat(notes("fast-disks"))
+                .contains("\nhelm uninstall keeps the PersistentVolumeClaims of ZooKeeper, but the records");
         assertThat(readme("ensemble"))
-                .contains("keeps the claims of the brokers, but the data of ZooKeeper is in emptyDir")
+                .contains("keeps the PersistentVolumeClaims of the brokers, but the data of ZooKeeper is in emptyDir")
                 .doesNotContain("uses the existing data");
         assertThat(readme("combined")).contains("Kafka uses the existing data.\n");
     }
@@ -61,7 +63,7 @@ class FrameTextTest {
     @Test
     void whereDataIsKeptIsSaidOfEachStatefulSet() {
         assertThat(readme("fast-disks"))
-                .contains("- Storage of ZooKeeper: in persistent volume claims.\n")
+                .contains("- Storage of ZooKeeper: in PersistentVolumeClaims.\n")
                 .contains("- Storage of the brokers: in emptyDir volumes, lost when the pod is deleted.\n");
     }
 
@@ -76,7 +78,9 @@ class FrameTextTest {
         KafkaCluster cluster = KafkaCluster.named("orders");
 
         assertThat(files(cluster.namespace("default")).get("README.md"))
-                .contains("helm install orders . -n default --wait", "Pods run under Pod Security `restricted`.\n")
+                .contains(
+                        "helm install orders . -n default --wait",
+                        "The pods meet the Pod Security Standard `restricted`.\n")
                 .doesNotContain("--create-namespace", "kubectl label namespace");
         assertThat(files(cluster).get("README.md"))
                 .contains("-n kafka --create-namespace --wait", "kubectl label namespace kafka ");
@@ -109,9 +113,9 @@ class FrameTextTest {
     @Test
     void imagesOfHelpersAreDescribedAsSuch() {
         assertThat(readme("zones-asked"))
-                .containsPattern("`metrics.image.repository` .* an image with /bin/sh and the exporter's agent")
-                .containsPattern("`rack.image.repository` .* an image with /bin/sh and kubectl")
-                .containsPattern("`rack.image.tag` .*Tag, never latest");
+                .containsPattern("`metrics.image.repository` .* image must contain /bin/sh, and the exporter's agent")
+                .containsPattern("`rack.image.repository` .* image must contain /bin/sh and kubectl")
+                .containsPattern("`rack.image.tag` .*Image tag. The chart refuses latest");
     }
 
     private static String readme(String base) {

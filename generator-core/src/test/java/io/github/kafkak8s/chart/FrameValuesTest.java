@@ -118,7 +118,7 @@ class FrameValuesTest {
     })
     void aNearMissBelowGlobalIsNamed(String key, String meant) throws IOException {
         assertThat(render("global: {" + key + ": a}").refusal())
-                .contains("global." + key + ": is not read. Write global." + meant);
+                .contains("global." + key + ": is ignored by this chart. Use global." + meant);
         assertThat(render("global: {" + key + ": a, registry: b, postgresql: {}, " + meant
                                 + (meant.endsWith("Secrets") ? ": [b.c]}" : ": b.c}"))
                         .refusal())
@@ -166,7 +166,7 @@ class FrameValuesTest {
                 .contains("name: shop-test")
                 .doesNotContain("runAsUser:", "runAsGroup:", "fsGroup:");
         assertThat(render("podSecurityContext: {enabled: false}").refusal())
-                .contains("On OpenShift, set openshift: true");
+                .contains("On OpenShift, set openshift to true");
     }
 
     @Test
@@ -218,8 +218,7 @@ class FrameValuesTest {
 
     @Test
     void whatIsForUmbrellaChartsDoesNotPassUnnoticedElsewhere() throws IOException {
-        assertThat(render("{enabled: false}").refusal())
-                .contains("enabled: false leaves this chart out of an umbrella");
+        assertThat(render("{enabled: false}").refusal()).contains("enabled: false works only in an umbrella chart");
         assertThat(render("{enabled: true}").isRefused()).isFalse();
     }
 

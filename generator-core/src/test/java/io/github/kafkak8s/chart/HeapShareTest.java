@@ -43,8 +43,8 @@ class HeapShareTest {
                         + " is too little for a broker to start: its log cleaner alone takes 128Mi of the heap"
                         + " (log.cleaner.dedupe.buffer.size). Use at least 960Mi.");
         assertThat(render(memory).refusal())
-                .contains("resources.limits.memory: " + memory + " leaves a heap of " + heap
-                        + "Mi, 20 percent. Use more, for a heap of at least 64Mi");
+                .contains("resources.limits.memory: " + memory + " results in a heap of only " + heap
+                        + "Mi (20 percent). Raise the limit, so that the heap is at least 64Mi");
     }
 
     @Test
@@ -53,7 +53,7 @@ class HeapShareTest {
 
         assertThat(chart.render("dev", "ns", "{heap: 191Mi}").refusal())
                 .contains(
-                        "heap: 191Mi is too little for a broker to start, whose log cleaner alone takes 128Mi (log.cleaner.dedupe.buffer.size). Use at"
+                        "heap: 191Mi is too little for a broker to start. The log cleaner alone needs 128Mi (log.cleaner.dedupe.buffer.size). Use at"
                                 + " least 192Mi");
         assertThat(chart.render("dev", "ns", "{heap: 192Mi}").refusal()).isEmpty();
     }

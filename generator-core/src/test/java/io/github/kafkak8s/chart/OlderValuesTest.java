@@ -83,11 +83,11 @@ class OlderValuesTest {
             quoteCharacter = '`',
             value = {
                 "resources: {memory: 12Gi, limits: {memory: 16Gi}} -> resources.memory: is the older name of resources.limits.memory,"
-                        + " and they differ: \"12Gi\" and \"16Gi\". Remove resources.memory; if the release has stored it, upgrade with"
-                        + " --reset-then-reuse-values, and add --set resources.memory=null",
+                        + " and the two values differ (\"12Gi\" and \"16Gi\"). Remove resources.memory. If the release has stored it,"
+                        + " upgrade with --reset-then-reuse-values --set resources.memory=null",
                 "{imagePullPolicy: Always, image: {pullPolicy: Never}} -> imagePullPolicy: is the older name of image.pullPolicy",
                 "resources: {memory: 12} -> resources.limits.memory: 12 is too little",
-                "resources: {memory: 12Gb} -> '/resources/memory': value must be 'a number and Ki, Mi",
+                "resources: {memory: 12Gb} -> '/resources/memory': value must be 'a number with the unit Ki, Mi",
                 "imagePullPolicy: Sometimes -> '/imagePullPolicy'",
                 "terminationGracePeriodSeconds: 0 -> '/terminationGracePeriodSeconds'"
             })

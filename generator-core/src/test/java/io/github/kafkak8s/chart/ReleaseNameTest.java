@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Names follow from the release's: too long a one is refused, never cut. */
 class ReleaseNameTest {
-    private static final Pattern LIMIT = Pattern.compile("has at most ([0-9]+)\\s+characters");
+    private static final Pattern LIMIT = Pattern.compile("can have at most ([0-9]+)\\s+characters");
     /** Helm's own limit. */
     private static final int LONGEST_RELEASE = 53;
 
@@ -122,6 +122,6 @@ class ReleaseNameTest {
     void whatIsNoDnsLabelIsRefused(String name) throws IOException {
         HelmRun.Outcome outcome = ChartFolder.of("kraft-production", folder).render(name, "ns", "{}");
 
-        assertThat(outcome.refusal()).contains("release name: \"" + name + "\" is no DNS label");
+        assertThat(outcome.refusal()).contains("release name: \"" + name + "\" is not a valid DNS label");
     }
 }

@@ -36,7 +36,7 @@ class ReplacedVersionTest {
         assertThat(notes("{}"))
                 .contains("Kafka " + CLUSTER.version() + " is being installed")
                 .contains(
-                        "It replaces Kafka 4.1.1, and restarts all pods of Kafka, one after another. To keep 4.1.1, add --set"
+                        "It replaces Kafka 4.1.1, and restarts all Kafka pods one after another. To keep 4.1.1, add --set"
                                 + " image.tag=4.1.1 to the upgrade.");
     }
 

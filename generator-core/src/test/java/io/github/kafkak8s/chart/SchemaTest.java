@@ -46,7 +46,7 @@ class SchemaTest {
                 "resources: {limits: {memory: 1Gb}} -> '/resources/limits/memory'",
                 "resources: {limits: {memory: 0.5}} -> '/resources/limits/memory'",
                 "resources: {limits: {memory: 0Gi}} -> '/resources/limits/memory'",
-                "resources: {limits: {memory: 512m}} -> value must be 'a number and Ki, Mi, Gi, Ti, k, M, G or T, e.g. 8Gi'",
+                "resources: {limits: {memory: 512m}} -> value must be 'a number with the unit Ki, Mi, Gi, Ti, k, M, G or T, such as 8Gi'",
                 "resources: {limits: {memory: 9999999Ti}} -> '/resources/limits/memory'",
                 "resources: {limits: {memory: \"1Gi\\n\"}} -> '/resources/limits/memory'",
                 "resources: {requests: {cpu: 0}} -> '/resources/requests/cpu'",
@@ -58,7 +58,7 @@ class SchemaTest {
                 "storage: {className: Fast_Disk} -> '/storage/className'",
                 "storage: {storageClass: fast} -> value must be 'renamed to storage.className'",
                 "controller: {storage: {storageClassName: fast}} -> 'renamed to controller.storage.className'",
-                "controller: {replicaCount: 5} -> value must be 'fixed in this chart, as README.md says: change the",
+                "controller: {replicaCount: 5} -> value must be 'left out: this is fixed in the chart (see its README.md). Change the",
                 "global: {storageClass: Fast_Disk} -> '/global/storageClass'",
                 "controller: {resources: {limits: {memory: 1Gb}}} -> '/controller/resources/limits/memory'",
                 "config: {log.retention.ms: 1.5} -> '/config/log.retention.ms'",
@@ -71,18 +71,19 @@ class SchemaTest {
                 "config: {node.id: \"1\"} -> 'node.id'",
                 "config: {retention.ms: \"1\"} -> 'retention.ms'",
                 "config: {zookeeper.connect: \"zk:2181\"} -> 'zookeeper.connect'",
-                "config: {ssl.keystore.location: /x} -> must be 'without effect: no listener has TLS or a login'",
+                "config: {ssl.keystore.location: /x} -> must be 'left out: it has no effect, because no listener uses TLS or"
+                        + " authentication'",
                 "config: {super.users: \"two\\nlines\"} -> '/config/super.users'",
                 "config: {super.users: \"a\\\\z\"} -> '/config/super.users'",
-                "env: {DB_PASSWORD: x} -> value must be 'in a Secret: name that in envFromSecrets'",
+                "env: {DB_PASSWORD: x} -> value must be 'stored in a Kubernetes Secret, because it looks like a secret. Use envFromSecrets'",
                 "env: {myToken: x} -> myToken",
                 "env: {KAFKA_HEAP_OPTS: x} -> KAFKA_HEAP_OPTS",
                 "env: {A-B: x} -> A-B",
                 "env: {A: 1} -> '/env/A'",
-                "env: [{name: A, value: b}] -> '/env': value must be 'a map, e.g. env: {TZ: Etc/UTC}'",
-                "extraEnvVars: [{name: A, value: b}] -> must be 'renamed to env, a map: env: {TZ: Etc/UTC}'",
-                "podLabels: {app.kubernetes.io/name: x} -> '/podLabels/app.kubernetes.io~1name': value must be 'written by",
-                "commonLabels: {helm.sh/chart: x} -> '/commonLabels/helm.sh~1chart': value must be 'written by",
+                "env: [{name: A, value: b}] -> '/env': value must be 'a map such as {TZ: Etc/UTC}, not a list'",
+                "extraEnvVars: [{name: A, value: b}] -> must be 'renamed to env, which is a map such as {TZ: Etc/UTC}'",
+                "podLabels: {app.kubernetes.io/name: x} -> '/podLabels/app.kubernetes.io~1name': value must be 'left out: the chart sets it",
+                "commonLabels: {helm.sh/chart: x} -> '/commonLabels/helm.sh~1chart': value must be 'left out: the chart sets it",
                 "commonAnnotations: {helm.sh/hook: x} -> '/commonAnnotations/helm.sh~1hook'",
                 "serviceAccount: {annotations: {a: 1}} -> '/serviceAccount/annotations/a'",
                 "podLabels: {a: b c} -> '/podLabels/a'",
@@ -96,8 +97,8 @@ class SchemaTest {
                 "config: {super.userss: 'User:a'} -> 'super.userss'",
                 "config: {num.partitions: '-5'} -> '/config/num.partitions'",
                 "config: {log.cleanup.policy: comapct} -> '/config/log.cleanup.policy'",
-                "config: {log.dirs: /var/lib/kafka/data/other} -> '/config/log.dirs': value must be 'set in the description",
-                "config: {rlmm.config.remote.log.metadata.topic.num.partitions: '9'} -> must be 'set in the description",
+                "config: {log.dirs: /var/lib/kafka/data/other} -> '/config/log.dirs': value must be 'set in the Java description",
+                "config: {rlmm.config.remote.log.metadata.topic.num.partitions: '9'} -> must be 'set in the Java description",
                 "image: {tag: \"\"} -> '/image/tag'",
                 "image: {tag: 4.3} -> '/image/tag'",
                 "image: {registry: mirror} -> '/image/registry'",
@@ -108,16 +109,18 @@ class SchemaTest {
                 "image: {pullPolicy: Sometimes} -> '/image/pullPolicy'",
                 "persistence: {size: 8Gi} -> value must be 'renamed to storage'",
                 "controller: {persistence: {size: 8Gi}} -> value must be 'renamed to controller.storage'",
-                "provisioning: {topics: []} -> value must be 'renamed to topics, a list: topics: [{name: orders, partitions",
+                "provisioning: {topics: []} -> value must be 'renamed to topics, which is a list such as [{name: orders, partitions",
                 "image: {pullSecrets: [a]} -> value must be 'renamed to imagePullSecrets'",
-                "topics: [{name: __offsets}] -> value must be 'another one: Kafka makes those that begin with __'",
+                "topics: [{name: __offsets}] -> value must be 'a name that does not begin with __, which is reserved for internal topics'",
                 "config: {log.retention.ms: -2} -> '/config/log.retention.ms'",
                 "config: {log.retention.ms: 0} -> value must be 'a whole number from 1 to 9223372036854775807 or -1'",
                 "config: {compression.type: snapy} -> value must be 'one of uncompressed, zstd, lz4, snappy, gzip, producer'",
-                "acceptedChanges: [yes please] -> value must be 'e.g. storage:kafka-broker'",
-                "auth: {clientProtocol: sasl} -> value must be 'fixed in this chart, as README.md says: change the description and render it again'",
-                "heapOpts: -Xmx4g -> value must be 'renamed to heap, a size: heap: 4Gi'",
-                "broker: {replicaCount: 5} -> value must be 'left out: write e.g. resources, not broker.resources'",
+                "acceptedChanges: [yes please] -> value must be 'the name of a refused change, such as storage:kafka-broker'",
+                "auth: {clientProtocol: sasl} -> value must be 'left out: this is fixed in the chart (see its README.md)."
+                        + " Change the Java description, and generate the chart again'",
+                "heapOpts: -Xmx4g -> value must be 'renamed to heap, which is a size such as 4Gi'",
+                "broker: {replicaCount: 5} -> value must be 'left out: broker values are at the top level. For example, use"
+                        + " resources instead of broker.resources'",
                 "imagePullSecrets: [a, a] -> '/imagePullSecrets'",
                 "imagePullSecrets: [{secretName: a}] -> '/imagePullSecrets/0'",
                 "global: {imageRegistry: \"https://mirror.example.com\"} -> '/global/imageRegistry'",
@@ -136,9 +139,9 @@ class SchemaTest {
                 "listeners: {client: {peers: [{podSelector: {}, ipBlock: {cidr: 10.0.0.0/8}}]}} -> '/listeners/client/peers/0'",
                 "listeners: {client: {peers: [{ipBlock: {cidr: x}}]}} -> '/listeners/client/peers/0/ipBlock/cidr'",
                 "tolerations: [{effect: NoSchedule}] -> '/tolerations/0'",
-                "tolerations: [{key: a, operator: Exists, value: b}] -> '/tolerations/0/value': value must be 'left out: Exists",
+                "tolerations: [{key: a, operator: Exists, value: b}] -> '/tolerations/0/value': value must be 'left out: the operator Exists",
                 "tolerations: [{key: a, operator: Exists, effect: NoSchedule, tolerationSeconds: 1}] ->"
-                        + " '/tolerations/0/tolerationSeconds': value must be 'left out: it belongs to the effect NoExecute'",
+                        + " '/tolerations/0/tolerationSeconds': value must be 'left out: it applies only to the effect NoExecute'",
                 "metrics: {enabled: \"false\"} -> '/metrics/enabled'",
                 "metrics: false -> /metrics"
             })
@@ -157,7 +160,7 @@ class SchemaTest {
         HelmRun.Outcome outcome =
                 ChartFolder.of("kraft-production", folder).render("payments", "kafka", "image: {tag: latest}");
 
-        assertThat(outcome.refusal()).contains("image.tag: latest may differ between two pods of one cluster. Use a");
+        assertThat(outcome.refusal()).contains("image.tag: latest can change between two pods of one cluster. Use a");
     }
 
     @ParameterizedTest

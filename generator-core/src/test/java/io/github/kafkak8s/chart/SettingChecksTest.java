@@ -19,7 +19,7 @@ class SettingChecksTest {
             delimiterString = " -> ",
             quoteCharacter = '`',
             value = {
-                "log.retention.hours: 72 -> config.log.retention.hours: has no effect, since log.retention.ms is set. Change",
+                "log.retention.hours: 72 -> config.log.retention.hours: has no effect, because log.retention.ms takes precedence.",
                 "log.retention.hours: 72, log.retention.ms: null -> ",
                 "num.partitions: null, auto.create.topics.enable: null -> ",
                 "controller.quorum.auto.join.enable: false -> ",
@@ -31,23 +31,23 @@ class SettingChecksTest {
                 "connections.max.idle.ms: -1 -> ",
                 "connections.max.idle.ms: '9223372036854775807' -> ",
                 "replica.lag.time.max.ms: '9223372036854775807' -> ",
-                "log.cleaner.min.cleanable.ratio: '1.5' -> config.log.cleaner.min.cleanable.ratio: 1.5 is not from 0 to 1",
+                "log.cleaner.min.cleanable.ratio: '1.5' -> config.log.cleaner.min.cleanable.ratio: 1.5 must be between 0 and 1",
                 "log.cleaner.min.cleanable.ratio: '1' -> ",
-                "max.connections.per.ip: 0 -> config.max.connections.per.ip: 0 lets in only the hosts of",
+                "max.connections.per.ip: 0 -> config.max.connections.per.ip: 0 allows connections only from the hosts in",
                 "max.connections.per.ip: 0, max.connections.per.ip.overrides: 'a:1' -> ",
                 "log.cleaner.threads: 200 -> config.log.cleaner.threads: leaves less than 1Mi",
                 "log.cleaner.dedupe.buffer.size: 2147483647 -> ",
                 "log.cleaner.dedupe.buffer.size: 2147483647, log.cleaner.io.buffer.size: 2147483647 -> heap: 4096Mi is too"
-                        + " little for a broker to start, whose log cleaner alone takes 4095Mi",
+                        + " little for a broker to start. The log cleaner alone needs 4095Mi",
                 "super.users: 'User:a', authorizer.class.name: org.apache.kafka.metadata.authorizer.StandardAuthorizer ->"
-                        + " config.authorizer.class.name: lets nobody in",
+                        + " config.authorizer.class.name: would deny all access",
                 "super.users: 'User:ANONYMOUS;a', authorizer.class.name:"
                         + " org.apache.kafka.metadata.authorizer.StandardAuthorizer -> is not a list of principals",
                 "remote.log.storage.system.enable: true -> does not work without remote.log.storage.manager.class.name",
                 "remote.log.storage.system.enable: true, remote.log.storage.manager.class.name: a.B,"
-                        + " log.local.retention.ms: 6048000000 -> config.log.local.retention.ms: brokers would keep more",
+                        + " log.local.retention.ms: 6048000000 -> config.log.local.retention.ms: exceeds the total retention",
                 "remote.log.storage.system.enable: true, remote.log.storage.manager.class.name: a.B, log.retention.ms: null,"
-                        + " log.retention.hours: 24, log.local.retention.ms: 86400001 -> log.retention.ms=86400000, and do not start",
+                        + " log.retention.hours: 24, log.local.retention.ms: 86400001 -> log.retention.ms=86400000, so brokers would not start",
                 "remote.log.storage.system.enable: true, remote.log.storage.manager.class.name: a.B,"
                         + " rlmm.config.remote.log.metadata.topic.replication.factor: 5 -> 5 exceeds the number of brokers, 3",
                 "remote.log.storage.system.enable: true, remote.log.storage.manager.class.name: a.B,"
@@ -56,7 +56,7 @@ class SettingChecksTest {
                         + " remote.log.metadata.manager.listener.name: other -> \"OTHER\" is not a listener of the brokers",
                 "metric.reporters: '${file:/a:b}' -> refers to the config provider file",
                 "metric.reporters: '${file:/a:b}', config.providers: file -> config.providers.file.class",
-                "log.retention.ms: 168 -> Set log.retention.hours to 168, if you mean hours",
+                "log.retention.ms: 168 -> If you mean hours, set log.retention.hours to 168",
                 "cordoned.log.dirs: /data -> '/config/cordoned.log.dirs'",
                 "cordoned.log.dirs: /var/lib/kafka/data/logs -> ",
                 "cordoned.log.dirs: '*' -> ",
@@ -71,8 +71,9 @@ class SettingChecksTest {
             delimiterString = " -> ",
             quoteCharacter = '`',
             value = {
-                "local.retention.ms: 86400000, retention.ms: 3600000 -> topics[a].config.local.retention.ms: brokers would keep more",
-                "local.retention.ms: -1, retention.ms: 3600000 -> topics[a].config.local.retention.ms: brokers would keep more",
+                "local.retention.ms: 86400000, retention.ms: 3600000 -> topics[a].config.local.retention.ms:"
+                        + " 86400000 exceeds the total retention",
+                "local.retention.ms: -1, retention.ms: 3600000 -> topics[a].config.local.retention.ms: -1 exceeds the total retention",
                 "local.retention.ms: -2, retention.ms: 3600000 -> ",
                 "local.retention.bytes: 2147483648, retention.bytes: 1073741824 -> topics[a].config.local.retention.bytes"
             })
@@ -91,7 +92,7 @@ class SettingChecksTest {
         refuses(
                 "kraft-production",
                 plugins.formatted("client.quota.callback.class", ""),
-                "config.client.quota.callback.class: com.example.Plugin is a plugin that controllers load, too.");
+                "config.client.quota.callback.class: com.example.Plugin is a plugin that controllers also load.");
         refuses("kraft-production", plugins.formatted("metric.reporters", ""), null);
         refuses(
                 "kraft-production",
@@ -122,11 +123,11 @@ class SettingChecksTest {
         refuses(
                 "kraft-production",
                 "{leavingBrokers: 1, rebalancing: 50Mi}",
-                "1 problem(s)\n  leavingBrokers: 2 brokers stay, fewer than default.replication.factor, offsets");
+                "1 problem(s)\n  leavingBrokers: only 2 broker(s) would remain, too few for default.replication.factor, offsets");
         refuses(
                 "kraft-production",
                 "{leavingBrokers: 1, rebalancing: 50Mi}",
-                "If the leaving brokers are gone already, set leavingBrokers to 0");
+                "If you have already removed the brokers, set leavingBrokers to 0");
     }
 
     @Test
@@ -134,7 +135,7 @@ class SettingChecksTest {
         refuses(
                 "kraft-production",
                 "{config: {delete.topic.enable: false}, topics: [{name: a, deleted: true}]}",
-                "topics[a]: cannot be deleted, since config.delete.topic.enable is false");
+                "topics[a]: cannot be deleted, because config.delete.topic.enable is false");
     }
 
     /** @param refusal a part of it; null if the chart takes the values */
@@ -150,35 +151,35 @@ class SettingChecksTest {
             delimiterString = " -> ",
             quoteCharacter = '`',
             value = {
-                "{name: a.b}, {name: a_b} -> topics[a_b]: is also a.b, or differs in",
-                "{name: a}, {name: a} -> topics[a]: is also a",
+                "{name: a.b}, {name: a_b} -> topics[a_b]: collides with the topic a.b. Kafka rejects",
+                "{name: a}, {name: a} -> topics[a]: collides with the topic a.",
                 "{name: a, replicationFactor: 4} -> topics[a].replicationFactor: 4 exceeds the number of brokers, 3",
-                "{name: a, config: {min.insync.replicas: 3}} -> topics[a].config.min.insync.replicas: 3 leaves no copy",
-                "{name: a, config: {min.insync.replicas: 3}, deleted: true} -> topics[a]: is deleted, and has settings",
+                "{name: a, config: {min.insync.replicas: 3}} -> topics[a].config.min.insync.replicas: 3 is not less than",
+                "{name: a, config: {min.insync.replicas: 3}, deleted: true} -> topics[a]: is marked as deleted, but also has settings",
                 "{name: a, deleted: true} -> ",
-                "{name: a, partitions: 1, diskShare: 60}, {name: b, partitions: 1, diskShare: 50} -> take 110 percent",
-                "{name: a, partitions: 1, diskShare: 6, config: {retention.bytes: 1048576}} -> topics[a].diskShare: does not fit",
-                "{name: a, partitions: 1, diskShare: 6, config: {cleanup.policy: compact}} -> topics[a].diskShare: does not",
-                "{name: a, partitions: 1, diskShare: 6, config: {cleanup.policy: ''}} -> topics[a].diskShare: does not",
+                "{name: a, partitions: 1, diskShare: 60}, {name: b, partitions: 1, diskShare: 50} -> add up to 110 percent",
+                "{name: a, partitions: 1, diskShare: 6, config: {retention.bytes: 1048576}} -> topics[a].diskShare: cannot be combined",
+                "{name: a, partitions: 1, diskShare: 6, config: {cleanup.policy: compact}} -> topics[a].diskShare: cannot be",
+                "{name: a, partitions: 1, diskShare: 6, config: {cleanup.policy: ''}} -> topics[a].diskShare: cannot be",
                 "{name: a, partitions: 1, diskShare: 6, config: {cleanup.policy: 'compact,delete'}} -> ",
                 "{name: a, config: {cleanup.policy: ''}} -> ",
                 "{name: a, partitions: 9999} -> ",
-                "{name: a, partitions: 9999, config: {retention.ms: 86400000}} -> topics[a].partitions: 9999 with 1 settings are more"
-                        + " than Kafka creates at once. Use at most 9998",
-                "{name: a, partitions: 9998, diskShare: 80} -> topics[a].partitions: 9998 with 2 settings",
+                "{name: a, partitions: 9999, config: {retention.ms: 86400000}} -> topics[a].partitions: 9999 partitions plus 1 topic"
+                        + " setting(s) are more than Kafka can create in one request. Use at most 9998",
+                "{name: a, partitions: 9998, diskShare: 80} -> topics[a].partitions: 9998 partitions plus 2 topic setting(s)",
                 "{name: a, diskShare: 6} -> partitions",
                 "{name: __consumer_offsets} -> '/topics/0/name'",
                 "{name: a, partition: 1} -> partition",
                 "{name: a, config: {retention.days: 1}} -> retention.days",
                 "{name: a, config: {retention.ms: -2}} -> '/topics/0/config/retention.ms'",
                 "{name: a, config: {retention.ms: -1, cleanup.policy: 'compact,delete'}} -> ",
-                "{name: a, replicationFactor: 2} -> topics[a].replicationFactor: 2 copies leave none to lose",
+                "{name: a, replicationFactor: 2} -> topics[a].replicationFactor: 2 is not more than the brokers' min.insync.replicas",
                 "{name: a, replicationFactor: 2, config: {min.insync.replicas: 1}} -> ",
                 "{name: a, config: {min.compaction.lag.ms: 9, max.compaction.lag.ms: 8}} -> topics[a].config.min.compaction.lag.ms:"
                         + " 9 must be at most max.compaction.lag.ms, which is 8",
                 "{name: a, config: {max.message.bytes: 200000000}} -> must be at most socket.request.max.bytes, which is 104857600",
                 "{name: a, config: {retention.ms: 7}} -> 7 deletes every record after less than a second",
-                "{name: a, config: {remote.storage.enable: true}} -> needs config.remote.log.storage.system.enable",
+                "{name: a, config: {remote.storage.enable: true}} -> Set config.remote.log.storage.system.enable to true",
                 "{name: a, config: {retention.bytes: 5497558138880}} -> more than a disk holds",
                 "{name: a, partitions: 900, diskShare: 9, config: {segment.bytes: 1073741824}} -> topics[a].config.segment.bytes: 10"
             })
@@ -191,7 +192,7 @@ class SettingChecksTest {
             delimiterString = " -> ",
             quoteCharacter = '`',
             value = {
-                "{name: input-topic, config: {retention.ms: 1000}} -> topics: an application of this chart needs customers. Add it",
+                "{name: input-topic, config: {retention.ms: 1000}} -> topics: an application in this chart needs the topic customers. Add it",
                 "{name: a, partitions: 49, config: {retention.ms: 1000}} -> topics[a].partitions: 49 exceeds the limit of this chart, 48",
                 "{name: a} -> topics[a].config.retention.ms: is missing, or exceeds the limit of this chart, 2592000000",
                 "{name: a, config: {retention.ms: -1}} -> topics[a].config.retention.ms: is missing, or exceeds"
@@ -211,7 +212,7 @@ class SettingChecksTest {
 
     /** The heap takes half of the memory, and the data of this chart 512Mi. */
     @ParameterizedTest
-    @CsvSource({"1025Mi,", "1024Mi, leaves 512Mi beside the heap", "511Mi, leaves 256Mi beside the heap"})
+    @CsvSource({"1025Mi,", "1024Mi, leaves 512Mi outside the heap", "511Mi, leaves 256Mi outside the heap"})
     void dataInMemoryFitsBesideTheHeap(String memory, String refusal) throws IOException {
         refuses("memory", "{resources: {limits: {memory: " + memory + "}}}", refusal);
     }
@@ -222,18 +223,18 @@ class SettingChecksTest {
             quoteCharacter = '`',
             value = {
                 "image: {tag: 4.2.0} -> ",
-                "image: {tag: 3.9.1} -> apache/kafka:3.9.1 has another version of Kafka than this chart, 4.3.1",
-                "image: {repository: library/zookeeper, tag: 3.9.4} -> image.repository: library/zookeeper has another program",
+                "image: {tag: 3.9.1} -> apache/kafka:3.9.1 cannot read the configuration files of this chart, which is for Kafka 4.3.1",
+                "image: {repository: library/zookeeper, tag: 3.9.4} -> image.repository: library/zookeeper contains a different program",
                 "env: {MY_OPTS: -Xmx8g} -> env.MY_OPTS: sets the heap of every JVM",
-                "resources: {limits: {memory: 4GB}} -> a number and Ki, Mi, Gi",
+                "resources: {limits: {memory: 4GB}} -> a number with the unit Ki, Mi, Gi",
                 "env: {JAVA_TOOL_OPTIONS: -Dx=y} -> ",
                 "env: {JAVA_TOOL_OPTIONS: '-javaagent:/a.jar=1'} -> env.JAVA_TOOL_OPTIONS: starts an agent",
                 "env: {JAVA_TOOL_OPTIONS: '-XX:+UseZGC'} -> env.JAVA_TOOL_OPTIONS: chooses a garbage collector",
-                "env: {A_TOKEN: x} -> in a Secret: name that in envFromSecrets",
+                "env: {A_TOKEN: x} -> stored in a Kubernetes Secret, because it looks like a secret. Use envFromSecrets",
                 "env: {MY_OPTS: '-javaagent:/a.jar=1'} -> env.MY_OPTS: starts an agent",
                 "env: {MY_OPTS: -Djavax.net.ssl.trustStorePassword=x} -> env.MY_OPTS: looks like a secret",
-                "commonAnnotations: {argocd.argoproj.io/hook: Sync} -> would delete the object as a hook",
-                "service: {annotations: {argocd.argoproj.io/hook: Sync}} -> would delete the object as a hook"
+                "commonAnnotations: {argocd.argoproj.io/hook: Sync} -> would treat the object as a hook",
+                "service: {annotations: {argocd.argoproj.io/hook: Sync}} -> would treat the object as a hook"
             })
     void others(String values, String refusal) throws IOException {
         refuses("kraft-production", values, refusal);

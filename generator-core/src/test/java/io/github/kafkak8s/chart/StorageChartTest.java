@@ -37,7 +37,7 @@ class StorageChartTest {
 
         assertThat(chart.render(other).refusal())
                 .contains(
-                        "storageClass.create: has no effect for 1e3, since no claim refers to it. Set storageClass.create to"
+                        "storageClass.create: has no effect for 1e3, because no volume claim uses that StorageClass. Set storageClass.create to"
                                 + " false")
                 .doesNotContain("for kafka-ssd");
         assertThat(chart.render(other.with(value(defaults, "storageClass.create"), false))
@@ -67,16 +67,16 @@ class StorageChartTest {
                         "`helm upgrade --take-ownership`",
                         "With Helm 4, also add `--server-side=true --force-conflicts`.")
                 .contains(
-                        "- The number of brokers, 3, because this chart contains claims or volumes for each of them.\n")
-                .contains("grown from 100Gi to 250Gi.\n")
-                .contains("`helm uninstall` keeps the claims");
+                        "- The number of brokers, 3, because this chart contains claims or volumes for each broker.\n")
+                .contains("expanded from 100Gi to 250Gi.\n")
+                .contains("`helm uninstall` keeps the PersistentVolumeClaims");
         assertThat(classes.get("README.md"))
-                .contains("`helm uninstall` deletes claims")
-                .doesNotContain("`helm uninstall` keeps the claims");
+                .contains("`helm uninstall` deletes PersistentVolumeClaims")
+                .doesNotContain("`helm uninstall` keeps the PersistentVolumeClaims");
         assertThat(classes.get("templates/NOTES.txt"))
-                .contains("helm uninstall deletes claims")
-                .doesNotContain("helm uninstall keeps the claims");
-        assertThat(classes.get("values.yaml")).contains("the release's end deletes them, and all\n# records.");
+                .contains("helm uninstall deletes PersistentVolumeClaims")
+                .doesNotContain("helm uninstall keeps the PersistentVolumeClaims");
+        assertThat(classes.get("values.yaml")).contains("# Uninstalling the release deletes them and all records.");
         assertThat(ChartFolder.files("storage-paths").get("README.md"))
                 .contains("`helm uninstall` keeps the PersistentVolumes and their claims", "/spec/claimRef/uid")
                 .contains("so there can be only one release of this chart");

@@ -135,10 +135,12 @@ class UmbrellaTest {
         String value = values + "fullnameOverride";
         assertThat(refused.refusal())
                 .contains(
-                        "shop-broker: the StatefulSet would be deleted, and no pod would read its claims. All names would"
-                                + " begin with shop-kafka instead of shop. To keep them, add " + value
+                        "shop-broker: the StatefulSet would be deleted, and no pod would use the data on its volume claims."
+                                + " All names would"
+                                + " begin with shop-kafka instead of shop. To keep the current names, add " + value
                                 + ": shop to the values (--set " + value
-                                + "=shop). If you mean it, add removed:shop-broker to " + values + "acceptedChanges");
+                                + "=shop). To make this change anyway, add removed:shop-broker to " + values
+                                + "acceptedChanges");
 
         Path file = folder.resolve("values.yaml");
         Files.writeString(
@@ -198,7 +200,7 @@ class UmbrellaTest {
         HelmRun.Outcome refused = HelmRun.template(folder.resolve("two"), "shop", "web", Optional.empty());
 
         assertThat(refused.refusal())
-                .contains("chart kafka: this umbrella chart has another one of that name, with other templates");
+                .contains("chart kafka: the umbrella chart contains a different chart with the same name");
     }
 
     @Test
@@ -210,7 +212,7 @@ class UmbrellaTest {
 
         assertThat(refused.refusal())
                 .contains(
-                        "release name and alias: \"shop-myKafka\" is no DNS label. Use lower-case letters, digits and")
+                        "release name and alias: \"shop-myKafka\" is not a valid DNS label. Use lower-case letters, digits and")
                 .contains("or set myKafka.fullnameOverride, e.g. to shop-my-kafka");
     }
 

@@ -52,9 +52,9 @@ class UpgradeGuardTest {
                 .containsExactly(harm(
                         "fewer-brokers",
                         "orders-broker",
-                        "from 5 to 4 brokers. Those that leave take their replicas along, of some partitions perhaps the only ones:"
-                                + " first keep replicaCount at 5, and set leavingBrokers to 1 and rebalancing to 50Mi: a Job then moves"
-                                + " them away",
+                        "would scale down from 5 to 4 brokers. The replicas on the removed brokers would be lost, and some"
+                                + " partitions may have no other replica. First keep replicaCount at 5, and set leavingBrokers to 1 and"
+                                + " rebalancing to 50Mi, so that a Job moves the replicas",
                         ":4"));
         assertThat(upgrade(ORDERS, Map.of("replicaCount", 7L))).isEmpty();
     }
@@ -70,12 +70,12 @@ class UpgradeGuardTest {
                         running, Map.of("ids", List.of("4"), "job", "orders-replicas-0", "complete", false)))
                 .singleElement()
                 .asString()
-                .contains("the Job that moves them away is not complete. Upgrade again after \"kubectl wait -n kafka"
-                        + " job/orders-replicas-0 --for=condition=complete --timeout=24h\"");
+                .contains("The Job that moves the replicas is not complete. Wait for it with \"kubectl wait -n kafka"
+                        + " job/orders-replicas-0 --for=condition=complete --timeout=24h\", then upgrade again");
         assertThat(to(ORDERS, Map.of("replicaCount", 3L)).problemsOfEmptied(running, moved))
                 .singleElement()
                 .asString()
-                .startsWith("orders-broker: from 5 to 3 brokers.");
+                .startsWith("orders-broker: would scale down from 5 to 3 brokers.");
     }
 
     @Test
@@ -113,7 +113,7 @@ class UpgradeGuardTest {
         assertThat(upgrade.problemsAtZero(running, claims("data-payments-broker-", 5)))
                 .singleElement()
                 .asString()
-                .startsWith("payments-broker: from 5 to 3 brokers.");
+                .startsWith("payments-broker: would scale down from 5 to 3 brokers.");
         assertThat(upgrade.problemsAtZero(running, claims("data-other-payments-broker-", 5)))
                 .isEmpty();
     }
@@ -127,10 +127,10 @@ class UpgradeGuardTest {
 
         assertThat(upgrade.problemsOfOrphans(running, List.of(pod(running, "payments-broker", 4)), List.of()))
                 .hasSize(2)
-                .anyMatch(problem -> problem.startsWith("payments-broker: from 5 to 3 brokers."))
-                .anyMatch(problem -> problem.contains("what is in /x of claim data-payments-broker-0"));
+                .anyMatch(problem -> problem.startsWith("payments-broker: would scale down from 5 to 3 brokers."))
+                .anyMatch(problem -> problem.contains("existing data in /x on claim data-payments-broker-0"));
         assertThat(upgrade.problemsOfOrphans(running, List.of(), claims("data-payments-broker-", 4)))
-                .anyMatch(problem -> problem.startsWith("payments-broker: from 4 to 3 brokers."));
+                .anyMatch(problem -> problem.startsWith("payments-broker: would scale down from 4 to 3 brokers."));
         assertThat(upgrade.problemsOfOrphans(running, List.of(), List.of())).isEmpty();
     }
 
@@ -140,38 +140,46 @@ class UpgradeGuardTest {
 
         assertThat(to("memory", Map.of())
                         .problemsOfOrphans(running, List.of(pod(running, "memory-broker", 0)), List.of()))
-                .anyMatch(problem -> problem.startsWith("memory: from Kafka 4.3 to 4.0,"));
+                .anyMatch(problem -> problem.startsWith("memory: would downgrade from Kafka 4.3 to 4.0."));
     }
 
     /** Voters and their metadata follow, and need no words of their own. */
     @Test
     void anotherCoordination() throws IOException {
-        String effect = " The new one knows no topic. From ZooKeeper, a migration leads to KRaft: describe its phases."
-                + " Otherwise install another release, and copy the topics";
+        String effect =
+                " The cluster would start without your topics. To move from ZooKeeper to KRaft, describe a migration."
+                        + " For any other change, install a second release and copy the topics";
 
         assertThat(from(PAYMENTS, running -> running.coordination(KRaft.combined())))
                 .containsExactly(harm(
                         "coordination",
                         "payments",
-                        "coordination from brokers that are controllers to dedicated controllers." + effect));
+                        "would change from combined mode to dedicated controllers." + effect));
         assertThat(from(ORDERS, running -> running.coordination(ZooKeeper.external("zk.a:2181,zk.b:2181/x"))))
                 .containsExactly(harm(
-                        "coordination", "orders", "coordination from an external ZooKeeper to ZooKeeper." + effect));
+                        "coordination", "orders", "would change from an external ZooKeeper to ZooKeeper." + effect));
     }
 
     @Test
     void otherVoters() throws IOException {
-        String effect = ". While they restart one by one, two majorities may decide at once: topics can be lost";
+        String effect = ". During the restart, two leaders could be elected, and topics could be lost";
         ZooKeeper.Ensemble five = ZooKeeper.ensemble(5).storage(CLAIM.storageClass("ssd"));
 
         assertThat(from(
                         PAYMENTS,
                         running -> running.coordination(
                                 KRaft.dedicated(1).firstNodeId(1000).storage(Storage.claim(Size.gibibytes(10))))))
-                .containsExactly(
-                        harm("voters", "payments-controller", "members from 1000 to 1000, 1001, 1002" + effect, ":3"));
+                .containsExactly(harm(
+                        "voters",
+                        "payments-controller",
+                        "the quorum members would change from ids 1000 to ids 1000, 1001, 1002" + effect,
+                        ":3"));
         assertThat(from(ORDERS, running -> running.coordination(five)))
-                .contains(harm("voters", "orders-zookeeper", "members from 1, 2, 3, 4, 5 to 1, 2, 3" + effect, ":3"));
+                .contains(harm(
+                        "voters",
+                        "orders-zookeeper",
+                        "the quorum members would change from ids 1, 2, 3, 4, 5 to ids 1, 2, 3" + effect,
+                        ":3"));
     }
 
     /** As {@code generate} does. */
@@ -181,9 +189,10 @@ class UpgradeGuardTest {
                 .containsExactly(harm(
                         "voters",
                         "payments-controller",
-                        "members from payments-controller-0.payments-controller-headless.kafka.svc.old.example to"
-                                + " payments-controller-0.payments-controller-headless.kafka.svc.cluster.local. While they"
-                                + " restart one by one, those with old and new addresses do not find each other"));
+                        "the addresses of the quorum members would change, for example from"
+                                + " payments-controller-0.payments-controller-headless.kafka.svc.old.example to"
+                                + " payments-controller-0.payments-controller-headless.kafka.svc.cluster.local. During the"
+                                + " restart, members with old and new addresses could not find each other"));
         assertThat(from(ORDERS, running -> running.networking(to -> to.clusterDomain("old.example"))))
                 .singleElement()
                 .asString()
@@ -196,49 +205,47 @@ class UpgradeGuardTest {
                 .containsExactly(harm(
                         "cluster-id",
                         "payments",
-                        "cluster id from Q3Jvc3MtcGxhdGZvcm0tMQ to cc186e9a6d048052f2d4bA. Kafka refuses folders of"
+                        "cluster id would change from Q3Jvc3MtcGxhdGZvcm0tMQ to cc186e9a6d048052f2d4bA. Kafka refuses folders of"
                                 + " another cluster id: no restarted pod comes back"));
         assertThat(from(ORDERS, brokers(running -> running.firstNodeId(10))))
                 .containsExactly(
                         harm(
                                 "node-ids",
                                 "orders-broker",
-                                "node ids from 10, 11, 12, 13, 14 to 0, 1, 2, 3, 4. Kafka refuses folders of another node id: no restarted pod comes back"));
+                                "node ids would change from 10, 11, 12, 13, 14 to 0, 1, 2, 3, 4. Kafka refuses folders of another node id: no restarted pod comes back"));
     }
 
     @Test
     void dataLeftBehind() throws IOException {
-        String unseen = "new pods would not read ";
+        String unseen = "the new pods would not find the existing data in ";
 
         assertThat(from(PAYMENTS, brokers(running -> running.config(c -> c.set("log.dirs", "/var/lib/kafka/data/x")))))
-                .containsExactly(
-                        harm("storage", "payments-broker", unseen + "what is in /x of claim data-payments-broker-0"));
+                .containsExactly(harm("storage", "payments-broker", unseen + "/x on claim data-payments-broker-0"));
         assertThat(from(PAYMENTS, brokers(running -> running.storage(Storage.jbod(CLAIM, CLAIM)))))
                 .containsExactly(
-                        harm(
-                                "storage",
-                                "payments-broker",
-                                unseen + "what is in /logs of claim data-1-payments-broker-0"),
+                        harm("storage", "payments-broker", unseen + "/logs on claim data-1-payments-broker-0"),
                         immutable("payments-broker", "the list of claim templates"));
         assertThat(from(PAYMENTS, brokers(running -> running.storage(Storage.emptyDir()))))
-                .contains(harm("storage", "payments-broker", unseen + "what is in /logs of emptyDir data"));
+                .contains(harm("storage", "payments-broker", unseen + "/logs on emptyDir data"));
     }
 
     @Test
     void metadataLeftBehind() throws IOException {
         assertThat(from("combined", brokers(running -> running.metadataStorage(CLAIM))))
-                .contains(
-                        harm(
-                                "storage",
-                                "combined-broker",
-                                "metadata from /logs of claim metadata-combined-broker-0 to /logs of claim data-combined-broker-0."
-                                        + " Controllers start without it and their votes: once a majority did, no topic is known"));
+                .contains(harm(
+                        "storage",
+                        "combined-broker",
+                        "the metadata log would move from /logs on claim metadata-combined-broker-0 to"
+                                + " /logs on claim data-combined-broker-0."
+                                + " Controllers would start with an empty log. After a majority has restarted, Kafka would no"
+                                + " longer find your topics"));
         assertThat(from("storage-disks", brokers(running -> Brokers.of(2).storage(running.storage()))))
                 .contains(harm(
                         "storage",
                         "disks-broker",
-                        "metadata from /logs of claim data-disks-broker-0 to /logs of claim metadata-disks-broker-0."
-                                + " Kafka finds the old log beside the records, and does not start"));
+                        "the metadata log would move from /logs on claim data-disks-broker-0 to"
+                                + " /logs on claim metadata-disks-broker-0."
+                                + " Kafka would find the old log next to the records, and would not start"));
     }
 
     /** With what Kubernetes refuses: a volume keeps its directory. */
@@ -249,9 +256,10 @@ class UpgradeGuardTest {
                         brokers(running ->
                                 running.storage(Storage.hostPath(Size.gibibytes(5), "/data/kafka/kafka-0", "/other")))))
                 .containsExactly(
-                        harm("storage", "kafka", "new pods would not read what is in directory /other"),
-                        "kafka: Kubernetes does not update the directory of a volume. Keep it, or change one at a time, and make"
-                                + " volume and claim anew and empty before each upgrade: \"kubectl delete pv"
+                        harm("storage", "kafka", "the new pods would not find the existing data in directory /other"),
+                        "kafka: Kubernetes does not update the directory of a volume. Keep the directory, or change one"
+                                + " volume per upgrade. Before each upgrade, delete the volume and its claim, so that the pod starts"
+                                + " with an empty volume: \"kubectl delete pv"
                                 + " ns-kafka-pv.data-kafka-1 --wait=false && kubectl delete pvc data-kafka-1 -n kafka --wait=false"
                                 + " && kubectl delete pod kafka-1 -n kafka\"");
     }
@@ -265,8 +273,8 @@ class UpgradeGuardTest {
 
     @Test
     void whatIsGone() throws IOException {
-        String effect = "the StatefulSet would be deleted, and no pod would read its claims. Keep its name, or move the"
-                + " replicas of its brokers away first";
+        String effect = "the StatefulSet would be deleted, and no pod would use the data on its volume claims."
+                + " Keep its name, or first move its replicas to other brokers";
 
         assertThat(from(PAYMENTS, brokers(running -> running.name("kafka"))))
                 .containsExactly(harm("removed", "kafka", effect));
@@ -278,7 +286,9 @@ class UpgradeGuardTest {
 
     @Test
     void anOlderKafka() throws IOException {
-        String effect = "from Kafka 4.3 to 4.0, which does not start on metadata of a newer level";
+        String effect =
+                "would downgrade from Kafka 4.3 to 4.0. An older Kafka does not start if the metadata version is"
+                        + " newer than it supports";
 
         assertThat(from("memory", running -> running.version(KafkaVersion.V4_3_1)))
                 .containsExactly(harm("older-kafka", "memory", effect));
@@ -297,7 +307,7 @@ class UpgradeGuardTest {
                 .containsExactly(harm(
                         "older-format",
                         "payments",
-                        "format from " + (RenderedFormat.CURRENT + 1) + " to " + RenderedFormat.CURRENT
+                        "format would change from " + (RenderedFormat.CURRENT + 1) + " to " + RenderedFormat.CURRENT
                                 + ". A newer version of kafka-k8s rendered what runs. Pods that run may lack scripts and"
                                 + " settings until they restart"));
 
@@ -311,7 +321,7 @@ class UpgradeGuardTest {
                 .containsExactly(harm(
                         "claims-deleted",
                         "classes-broker",
-                        "claims of a deleted StatefulSet from Retain to Delete. When the StatefulSet or its release is"
+                        "claims of a deleted StatefulSet would change from Retain to Delete. When the StatefulSet or its release is"
                                 + " deleted, so are the claims with their records"));
     }
 
@@ -323,7 +333,7 @@ class UpgradeGuardTest {
                 .containsExactly(harm(
                         "clients",
                         "orders-broker",
-                        "clients of other namespaces can connect to port client now, and would be cut off at once. To keep them,"
+                        "port client would immediately be closed to clients in other namespaces. To keep their access,"
                                 + " add --set-json 'listeners.client.peers=[]'",
                         ":client"));
         assertThat(from(
@@ -333,13 +343,14 @@ class UpgradeGuardTest {
                 .singleElement()
                 .asString()
                 .contains(
-                        "clients of the namespace shop, with addresses in 10.0.0.0/8 can connect",
+                        "closed to clients in the namespace shop, and to clients with addresses in 10.0.0.0/8.",
                         "'listeners.client.peers=[{\"podSelector\":{}},{\"namespaceSelector\":{\"matchLabels\":"
                                 + "{\"kubernetes.io/metadata.name\":\"shop\"}}},{\"ipBlock\":{\"cidr\":\"10.0.0.0/8\"}}]'");
         assertThat(from(ORDERS, running -> running.listeners(client, Listener.plaintext("batch", 9096))))
                 .singleElement()
                 .asString()
-                .contains("listener batch from 9096 PLAINTEXT to no listener, so its clients are cut off.");
+                .contains(
+                        "listener batch would change from 9096 PLAINTEXT to no listener, so its clients would be cut off.");
     }
 
     /** Whoever may not read policies has none in the chart. */
@@ -351,8 +362,9 @@ class UpgradeGuardTest {
                 .isEmpty();
         assertThat(to(ORDERS, Map.of()).problems(running))
                 .hasSize(2)
-                .anyMatch(problem -> problem.contains("clients of other namespaces can connect to port client now"))
-                .anyMatch(problem -> problem.contains("To keep them, add --set networkPolicy.enabled=false."));
+                .anyMatch(problem ->
+                        problem.contains("port client would immediately be closed to clients in other namespaces"))
+                .anyMatch(problem -> problem.contains("To keep their access, add --set networkPolicy.enabled=false."));
     }
 
     /** With today's name beside it, the chart would refuse both. */
@@ -365,7 +377,7 @@ class UpgradeGuardTest {
         assertThat(to(ORDERS, Map.of()).problemsOfOlder(older, running(ORDERS, before -> before.listeners(all))))
                 .singleElement()
                 .asString()
-                .contains("To keep them, add --set-json 'networkPolicy.clientPeers=[{");
+                .contains("To keep their access, add --set-json 'networkPolicy.clientPeers=[{");
     }
 
     @Test
@@ -407,11 +419,11 @@ class UpgradeGuardTest {
     void whatKubernetesRefusesHasItsRemedy() throws IOException {
         assertThat(upgrade(ORDERS, Map.of("storage.size", "300Gi", "storage.className", "", "replicaCount", 3L)))
                 .hasSize(2)
-                .contains(
-                        immutable(
-                                        "orders-broker",
-                                        "the StorageClass of claim template data or the size of claim template data")
-                                + ". Only new claims get the StorageClass. Claims that exist keep their size until you expand them");
+                .contains(immutable(
+                                "orders-broker",
+                                "the StorageClass of claim template data or the size of claim template data")
+                        + ". Only new volume claims use the new StorageClass."
+                        + " Existing volume claims keep their size until you expand them");
         assertThat(upgrade(ORDERS, Map.of("storage.size", "256000Mi"))).isEmpty();
     }
 
@@ -420,7 +432,8 @@ class UpgradeGuardTest {
     void theOldHeadlessServiceIsKept() throws IOException {
         assertThat(from(PAYMENTS, brokers(running -> running.serviceName("old"))))
                 .containsExactly(immutable("payments-broker", "the service name")
-                        + ". Keep the old Service until all pods have restarted: before, run \"kubectl annotate service -n kafka"
+                        + ". The old Service must exist until all pods have restarted. To keep it, first run"
+                        + " \"kubectl annotate service -n kafka"
                         + " old helm.sh/resource-policy=keep\"");
     }
 
@@ -433,12 +446,12 @@ class UpgradeGuardTest {
         assertThat(from("named", running -> running.name("before")))
                 .hasSize(2)
                 .contains(
-                        "kafka: Kubernetes does not update the selector. Delete the set"
-                                + " without its pods, then upgrade again: \"kubectl delete statefulset kafka -n kafka --cascade=orphan"
+                        "kafka: Kubernetes does not update the selector. Delete the StatefulSet"
+                                + " but not its pods with this command, then upgrade again: \"kubectl delete statefulset kafka -n kafka --cascade=orphan"
                                 + " && kubectl label pods -n kafka -l " + labels.formatted("broker", "before", ",")
                                 + " --overwrite "
                                 + labels.formatted("broker", "named", " ")
-                                + "\". Or keep the name of the cluster: add fullnameOverride: before to the values (--set fullnameOverride=before)");
+                                + "\". Or, to keep the cluster's name, add fullnameOverride: before to the values (--set fullnameOverride=before)");
     }
 
     /** The API server returns what is no whole number of bytes in thousandths. */
@@ -462,9 +475,9 @@ class UpgradeGuardTest {
     /** All names follow that of the release, or the value that replaces it. */
     @Test
     void otherNamesComeWithTheValueThatKeepsThem() throws IOException {
-        String names =
-                "the StatefulSet would be deleted, and no pod would read its claims. All names would begin with payments"
-                        + " instead of before. To keep them, add fullnameOverride: before to the values (--set fullnameOverride=before)";
+        String names = "the StatefulSet would be deleted, and no pod would use the data on its volume claims."
+                + " All names would begin with payments"
+                + " instead of before. To keep the current names, add fullnameOverride: before to the values (--set fullnameOverride=before)";
 
         assertThat(from(PAYMENTS, running -> running.name("before")))
                 .containsExactly(harm("removed", "before-broker", names), harm("removed", "before-controller", names));
@@ -492,7 +505,8 @@ class UpgradeGuardTest {
     }
 
     private static String harm(String kind, String name, String text, String target) {
-        return name + ": " + text + ". If you mean it, add " + kind + ":" + name + target + " to acceptedChanges";
+        return name + ": " + text + ". To make this change anyway, add " + kind + ":" + name + target
+                + " to acceptedChanges";
     }
 
     private static List<HasMetadata> claims(String prefix, int count) {
@@ -547,7 +561,8 @@ class UpgradeGuardTest {
 
     private static String immutable(String name, String fields) {
         return name + ": Kubernetes does not update " + fields
-                + ". Delete the set without its pods, then upgrade again: \"kubectl delete statefulset " + name
+                + ". Delete the StatefulSet but not its pods with this command,"
+                + " then upgrade again: \"kubectl delete statefulset " + name
                 + " -n kafka --cascade=orphan\"";
     }
 

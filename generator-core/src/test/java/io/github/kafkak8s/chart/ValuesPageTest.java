@@ -132,10 +132,11 @@ class ValuesPageTest {
         StringBuilder text = new StringBuilder("""
                 # Chart values
 
-                These are the values of all charts that kafka-k8s can generate. A chart has those that make sense for its description; its
-                README.md and values.yaml list them. Defaults come from the description, too: those below are the ones of
-                `KafkaCluster.named("kafka").coordination(KRaft.dedicated(3))` where it has the value. [The Helm chart](../chart.md)
-                explains how values work together. This page is generated from the rows that also write values.yaml and its schema.
+                This page lists every value that a generated Helm chart can have. Your chart has only the values that apply to its description, and
+                lists them in its README.md and values.yaml. [The Helm chart](../chart.md) explains how to install and upgrade a chart.
+
+                Your chart takes its defaults from your description. The defaults below are those of
+                `KafkaCluster.named("kafka").coordination(KRaft.dedicated(3))`. For values that this cluster does not have, they come from example clusters.
                 """);
         plan.forEach((title, section) -> {
             text.append("\n## ").append(title).append("\n");
@@ -145,17 +146,21 @@ class ValuesPageTest {
 
                 ## Older names
 
-                These names of charts of earlier versions continue to work. They are deprecated.
+                Earlier charts used these names. They still work, but are deprecated.
 
-                | Older name | Name |
+                | Older name | Current name |
                 |---|---|
                 """);
         olderNames().forEach((old, now) -> text.append("| `" + old + "` | `" + String.join("`, `", now) + "` |\n"));
         text.append("""
 
-                `service.type` sets the type of the bootstrap service, and has no successor. Brokers advertise addresses inside of the Kubernetes cluster:
-                clients outside need a [listener](../listeners.md#access-from-outside) of the description. If `terminationGracePeriodSeconds` is less than
-                210, it is the time for the shutdown alone. The chart then adds the time that brokers wait before the shutdown, usually 180 seconds.
+                `service.type` is also deprecated, and has no replacement. It sets the type of the bootstrap Service, but brokers still advertise addresses
+                inside the Kubernetes cluster. For external clients, add a [listener](../listeners.md#access-from-outside) to the description.
+
+                If `terminationGracePeriodSeconds` is less than 210, it has its older meaning, the time for the shutdown alone. The chart then adds
+                the time that brokers wait before they shut down, usually 180 seconds.
+
+                This page is generated from the same source as each chart's values.yaml and values.schema.json.
                 """);
         return text.toString();
     }
@@ -184,7 +189,8 @@ class ValuesPageTest {
                 .collect(Collectors.groupingBy(
                         other -> other.getValue().doc().replaceAll("(controller|zookeeper) pods", "broker pods"),
                         LinkedHashMap::new,
-                        Collectors.mapping(Map.Entry::getKey, Collectors.joining("`, `", "- Also: `", "`"))))
+                        Collectors.mapping(
+                                Map.Entry::getKey, Collectors.joining("`, `", "- Also available as `", "`"))))
                 .forEach((doc, paths) -> text.append(paths).append(doc.equals(first.doc()) ? "\n" : ": " + doc + "\n"));
         return text.toString();
     }

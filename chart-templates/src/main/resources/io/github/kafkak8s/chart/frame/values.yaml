@@ -4,10 +4,10 @@
 [= line =]
 [% endfor %]
 
-# Refused changes that you want to make anyway. Copy the names from the error message of the upgrade, such as
-# fewer-brokers:[= layout.brokers().name() =]:2. Remove them after the upgrade.
+# Changes that the chart refuses, but that you want to make anyway. Copy their names from the error message of
+# helm upgrade, for example fewer-brokers:[= layout.brokers().name() =]:2. Remove them after the upgrade.
 acceptedChanges: []
 
-# Written by the generator, so that --reuse-values of Helm works with later charts. Do not set it.
+# Set by kafka-k8s, so that helm upgrade --reuse-values works with later versions of the chart. Do not change it.
 valuesOf:
   [= valuesDigest =]: true

@@ -90,11 +90,13 @@ final class Explainer {
             String text = (String) texts[i];
             if (text.equals("\n") || text.endsWith("\n\n")) {
                 throw new Unexplained(List.of(path + " ends in an empty line " + name(scope, i)
-                        + ", which a block of text cannot keep; end it in one line break"));
+                        + ". A YAML block in the chart would drop that line. End the text with a single line break"));
             }
             if (text.stripLeading().length() < text.length() && !text.matches("(?s)\\n+[^ ].*")) {
-                throw new Unexplained(List.of(path + " starts with a blank " + name(scope, i)
-                        + ", which a block of text takes for its indentation; start it with another character"));
+                throw new Unexplained(
+                        List.of(
+                                path + " starts with a space " + name(scope, i)
+                                        + ". A YAML block in the chart would treat it as indentation. Start the text with another character"));
             }
         }
     }

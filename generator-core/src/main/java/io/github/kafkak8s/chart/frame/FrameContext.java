@@ -72,7 +72,7 @@ final class FrameContext {
     /** What keeps the metadata, after "Kafka 4.3.1". */
     private String coordination() {
         if (layout.migration().isPresent()) {
-            return "on its way from ZooKeeper to KRaft controllers";
+            return "during a migration from ZooKeeper to KRaft";
         }
         if (layout.zooKeeper().isPresent()) {
             return "with a ZooKeeper ensemble of "
@@ -177,13 +177,13 @@ final class FrameContext {
     private List<String> needed() {
         List<String> needed = new ArrayList<>();
         if (cluster.monitoring().hasAlerts() || cluster.monitoring().discovery() == Discovery.POD_MONITOR) {
-            needed.add(
-                    "the Prometheus operator, unless you set `enabled` of `metrics.podMonitor` and `metrics.prometheusRule` to false");
+            needed.add("the Prometheus operator, unless you set `metrics.podMonitor.enabled` and"
+                    + " `metrics.prometheusRule.enabled` to false");
         }
         layout.inherited()
                 .flatMap(Inherited::passwords)
-                .ifPresent(secret -> needed.add("the Secret `" + secret
-                        + "` with the passwords of the pods, as the installation before had it"));
+                .ifPresent(secret -> needed.add(
+                        "the Secret `" + secret + "` from the previous installation, with the passwords of the pods"));
         CompanionPods.secrets(layout)
                 .forEach((secret, keys) -> needed.add("the Secret `" + secret + "`"
                         + (keys.isEmpty() ? "" : ", with `" + String.join("` and `", keys) + "`")));

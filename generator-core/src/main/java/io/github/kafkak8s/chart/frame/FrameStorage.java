@@ -60,20 +60,21 @@ final class FrameStorage {
         List<PodSet> brokers = layout.allBrokers();
         Optional<PodSet> metadata = layout.coordination();
         if (brokers.stream().allMatch(FrameStorage::isEmptyDir)) {
-            return "helm uninstall keeps the claims of "
+            return "helm uninstall keeps the PersistentVolumeClaims of "
                     + metadata.filter(podSet -> !isEmptyDir(podSet))
                             .map(FrameStorage::owner)
                             .orElse("metadata logs")
-                    + ", but the records are in emptyDir volumes and are lost. Delete the claims before you install again:"
-                    + " otherwise, the new cluster has topics without their records.";
+                    + ", but the records are in emptyDir volumes and are lost. Delete the claims before you install again."
+                    + " Otherwise, the new cluster has topics without their records.";
         }
         if (metadata.filter(FrameStorage::isEmptyDir).isPresent()) {
-            return "helm uninstall keeps the claims of the brokers, but the data of " + owner(metadata.get())
-                    + " is in emptyDir volumes and is lost. Delete the claims before you install again: the new cluster does not"
-                    + " know their topics.";
+            return "helm uninstall keeps the PersistentVolumeClaims of the brokers, but the data of "
+                    + owner(metadata.get())
+                    + " is in emptyDir volumes and is lost. Delete the claims before you install again, because the new"
+                    + " cluster would not recognize the topics on them.";
         }
-        return "helm uninstall keeps the claims. If you install the chart again with the same name and namespace, Kafka uses"
-                + " the existing data"
+        return "helm uninstall keeps the PersistentVolumeClaims. If you install the chart again with the same name and"
+                + " namespace, Kafka uses the existing data"
                 + (brokers.stream().anyMatch(FrameStorage::isEmptyDir)
                         ? ", except for data in emptyDir volumes."
                         : ".");
@@ -104,17 +105,17 @@ final class FrameStorage {
             return "in emptyDir volumes, lost when the pod is deleted";
         }
         if (data.isStatic()) {
-            return "in fixed directories or disks of the nodes, each reserved for the claim of its pod, so there can be only one"
+            return "in fixed directories or disks of the nodes. Each is reserved for one pod, so there can be only one"
                     + " release of this chart";
         }
         if (!(data.volume() instanceof Claim claim)) {
-            return "in an existing persistent volume claim";
+            return "in an existing PersistentVolumeClaim";
         }
         return (data.isClaimedByManifests()
-                        ? "in persistent volume claims of this chart"
-                        : "in persistent volume claims")
+                        ? "in PersistentVolumeClaims that this chart creates"
+                        : "in PersistentVolumeClaims")
                 + claim.template()
-                        .map(original -> ", grown from " + original + " to " + claim.size())
+                        .map(original -> ", expanded from " + original + " to " + claim.size())
                         .orElse("");
     }
 

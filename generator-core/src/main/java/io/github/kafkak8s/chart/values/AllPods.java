@@ -42,7 +42,7 @@ final class AllPods {
         if (names.size() == 1) {
             rows.at("priorityClassName", "priority class")
                     .doc(
-                            "PriorityClass of all pods, which must exist. Leave empty for the default of the Kubernetes cluster.")
+                            "Name of an existing PriorityClass for all pods. Leave empty to use the Kubernetes cluster's default.")
                     .schema(Schemas.OPTIONAL_DNS_NAME)
                     .probes("high", "system-node-critical")
                     .optional(
@@ -60,7 +60,8 @@ final class AllPods {
                 .anyMatch(podSet -> !podSet.group().pods().security().equals(PodSecurity.ofPlatform()))) {
             rows.at("openshift", "OpenShift")
                     .doc(
-                            "Set it to true on OpenShift, which chooses user and group of all pods and rejects those of the chart.")
+                            "Set to true on OpenShift. OpenShift assigns the user and group ids of all pods, and rejects the chart's"
+                                    + " default ids.")
                     .flag(
                             false,
                             (before, on) -> on
@@ -75,7 +76,8 @@ final class AllPods {
         Entries labels = Entries.of(layout, Metadata::labels);
         Entries annotations = Entries.of(layout, Metadata::annotations);
         rows.at("commonLabels", "labels of all objects")
-                .doc("Labels of all pods, and of all objects except claims. Pods restart when these labels change.")
+                .doc("Labels of all pods, and of all objects except PersistentVolumeClaims."
+                        + " Pods restart when these labels change.")
                 .schema(Schemas.labels(labels.ofSome()))
                 .entries(
                         cluster.metadata().labels(),
@@ -84,7 +86,7 @@ final class AllPods {
                 .doc("Annotations of all objects except pods.")
                 .schema(Schemas.annotations(
                         MetadataRules.OWN_ANNOTATIONS,
-                        "read on single objects only, or written by the chart",
+                        "left out: the chart sets this annotation, or it applies only to specific objects",
                         Entries.ofServiceAccounts(layout, ALL).ofSome()))
                 .entries(
                         cluster.metadata().annotations(),
@@ -99,7 +101,7 @@ final class AllPods {
                 .schema(Schemas.repeating(
                         annotations.onlyOfBrokers(),
                         Schemas.annotations(
-                                MetadataRules.OWN_POD_ANNOTATIONS, "written by the chart", annotations.ofOthers())))
+                                MetadataRules.OWN_POD_ANNOTATIONS, Schemas.SET_BY_CHART, annotations.ofOthers())))
                 .entries(annotations.ofAll(), annotations::replaced);
     }
 
@@ -107,9 +109,12 @@ final class AllPods {
     void serviceAccount() {
         Entries annotations = Entries.ofServiceAccounts(layout, EnumSet.of(PodSet.Kind.BROKER));
         rows.at("serviceAccount.annotations", "annotations of the ServiceAccount")
-                .doc("Annotations of the brokers' ServiceAccount, such as a cloud role with access to remote storage.")
+                .doc(
+                        "Annotations of the brokers' ServiceAccount, for example to assign a cloud role for remote storage.")
                 .schema(Schemas.annotations(
-                        MetadataRules.OWN_ANNOTATIONS, "read on other objects only", annotations.ofSome()))
+                        MetadataRules.OWN_ANNOTATIONS,
+                        "left out: this annotation applies only to other objects",
+                        annotations.ofSome()))
                 .entries(annotations.ofAll(), annotations::replaced);
     }
 

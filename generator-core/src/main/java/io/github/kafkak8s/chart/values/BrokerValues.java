@@ -57,15 +57,17 @@ final class BrokerValues {
         int ofPools = layout.brokerCount() - cluster.brokers().count();
         long most = Math.min(NodeIds.room(cluster), MOST - ofPools);
         rows.at("replicaCount", "number of brokers")
-                .doc("Number of brokers" + (ofPools == 0 ? "" : ", without those of pools")
-                        + ". To move existing partitions to new brokers, set rebalancing; before you remove"
-                        + " brokers, set leavingBrokers. Replication defaults depend on this number: see README.md.")
+                .doc(
+                        "Number of brokers" + (ofPools == 0 ? "" : ", not counting broker pools")
+                                + ". To move existing partitions to new brokers, set rebalancing. Before you remove"
+                                + " brokers, set leavingBrokers. The default replication factor depends on the number of brokers.")
                 .schema(Schemas.integer(1, most))
                 .probes(7L, 1L, 2L, 3L)
                 .integer(cluster.brokers().count(), brokers(Brokers::count));
         rows.at("leavingBrokers", "brokers that leave")
-                .doc("How many of them, the last ones, are to have no replica. To remove brokers, set this first, with"
-                        + " rebalancing. When the Job is complete, reduce replicaCount, and set this to 0.")
+                .doc("Number of brokers to remove, counted from the last one. Set it together with rebalancing, and a"
+                        + " Job moves their replicas to the other brokers. When the Job is complete, reduce replicaCount and set"
+                        + " leavingBrokers back to 0.")
                 .schema(Schemas.integer(0, most))
                 .probes(0L, 1L, 2L)
                 .integer(cluster.brokers().leaving(), brokers(Brokers::leaving));
@@ -74,9 +76,9 @@ final class BrokerValues {
     void shutdown() {
         long waits = StopDelay.ofBrokers(cluster).toSeconds();
         rows.at("terminationGracePeriodSeconds", "time for a clean shutdown")
-                .doc("Seconds that a broker has to stop. It waits up to " + waits
-                        + " seconds for other replicas, then shuts down. If it is killed before that, its next start takes"
-                        + " longer, because it must recover its logs.")
+                .doc("Time in seconds for a broker to stop. The broker waits up to " + waits
+                        + " seconds for other replicas to be in sync, then shuts down. If Kubernetes kills the broker before"
+                        + " it has finished, the next start takes longer, because the broker must recover its logs.")
                 .schema(Schemas.integer(waits + KnownValues.LEAST_SHUTDOWN, 604_800 + waits))
                 .probes(waits + 301, waits + 45)
                 .integer(
@@ -122,23 +124,28 @@ final class BrokerValues {
         Map<String, Object> variables = Schemas.texts("^" + Grammar.VARIABLE + "$", Schemas.TEXT);
         Schemas.only(
                 Secrets.NAME,
-                Schemas.ordered("pattern", Secrets.HARMLESS, "description", "in a Secret: name that in envFromSecrets"),
+                Schemas.ordered(
+                        "pattern",
+                        Secrets.HARMLESS,
+                        "description",
+                        "stored in a Kubernetes Secret, because it looks like a secret. Use envFromSecrets"),
                 variables);
         for (String settings : SettableKeys.variables(cluster.version())) {
             Schemas.without(
                     settings,
-                    "in config, as log.retention.hours for KAFKA_LOG_RETENTION_HOURS: nothing reads this variable",
+                    "moved to config, because Kafka ignores this environment variable. For example, use"
+                            + " log.retention.hours instead of KAFKA_LOG_RETENTION_HOURS",
                     variables);
         }
-        Schemas.without("^(" + String.join("|", owned) + ")$", "set by the chart", variables);
+        Schemas.without("^(" + String.join("|", owned) + ")$", Schemas.SET_BY_CHART, variables);
         Schemas.without(
                 "^" + LoggingConfig.VARIABLE + "$",
-                "set by the chart. Use logLevel" + (LoggingConfig.hasFormats(cluster) ? " and logFormat" : ""),
+                Schemas.SET_BY_CHART + ". Use logLevel" + (LoggingConfig.hasFormats(cluster) ? " and logFormat" : ""),
                 variables);
         // A list, as in a pod, is refused by an example and not by its type.
         variables.put("type", List.of("object", "array"));
         variables.put("if", Schemas.ordered("type", "array"));
-        variables.put("then", Schemas.never("a map, e.g. env: {TZ: Etc/UTC}"));
+        variables.put("then", Schemas.never("a map such as {TZ: Etc/UTC}, not a list"));
         return variables;
     }
 

@@ -120,54 +120,57 @@ public final class ChartValues {
         sections.put("resources", "CPU and memory of each broker.");
         sections.put(
                 "storage",
-                "Claims of the brokers. " + claims(cluster.brokers().pods().claimRetention()));
-        sections.put("storageClass", "What the claims refer to, for the whole Kubernetes cluster.");
-        sections.put("serviceAccount", "Who the brokers are.");
-        sections.put("service", "The service that clients connect to first.");
-        sections.put("networkPolicy", "Who may connect to what, where the network plugin enforces policies.");
-        sections.put("listeners", "Where clients connect.");
+                "PersistentVolumeClaims of the brokers. "
+                        + claims(cluster.brokers().pods().claimRetention()));
+        sections.put("storageClass", "StorageClasses for the claims. They are shared by the whole Kubernetes cluster.");
+        sections.put("serviceAccount", "ServiceAccount of the brokers.");
+        sections.put("service", "The bootstrap Service, which clients connect to first.");
+        sections.put("networkPolicy", "NetworkPolicies. They work only if your network plugin enforces them.");
+        sections.put("listeners", "Listeners that clients connect to.");
         for (Listener listener : Layout.of(cluster).clientListeners()) {
             sections.put("listeners." + listener.name(), "Port " + listener.port() + ", " + listener.protocol() + ".");
         }
-        sections.put("certificates", "What encrypts connections, and tells who connects.");
-        sections.put("podDisruptionBudget", "How node drains treat the pods.");
+        sections.put("certificates", "TLS certificates for encryption and authentication.");
+        sections.put("podDisruptionBudget", "Protection of the pods during node drains.");
         sections.put("metrics", "The JMX exporter.");
-        sections.put("metrics.image", "Its image.");
-        sections.put("metrics.podMonitor", "How Prometheus finds the pods.");
-        sections.put("metrics.prometheusRule", "Alerts.");
-        sections.put("metrics.dashboard", "For Grafana.");
+        sections.put("metrics.image", "Image of the JMX exporter.");
+        sections.put("metrics.podMonitor", "The PodMonitor, with which Prometheus finds the pods.");
+        sections.put("metrics.prometheusRule", "Prometheus alerts.");
+        sections.put("metrics.dashboard", "The Grafana dashboard.");
         sections.put("companions", "Programs that run with the cluster.");
         for (Companion<?> companion : cluster.companions()) {
             sections.put(CompanionValues.section(companion), "Settings of " + companion.name() + ".");
-            sections.put(CompanionValues.section(companion) + ".image", "Its image.");
+            sections.put(CompanionValues.section(companion) + ".image", "Image of " + companion.name() + ".");
         }
-        sections.put("rack", "What tells brokers the zone of their node.");
-        sections.put("rack.image", "Image of its init container, with kubectl and a shell.");
+        sections.put("rack", "The init container that looks up the zone of each broker's node.");
+        sections.put("rack.image", "Image of the init container, with kubectl and a shell.");
         sections.put("zookeeper", "The ZooKeeper ensemble. Its size is fixed.");
         sections.put("zookeeper.image", "Image of ZooKeeper.");
-        sections.put("zookeeper.resources", "CPU and memory of each server.");
-        sections.put("zookeeper.storage", "Claims of the servers.");
-        sections.put("controller", "The KRaft controllers. Their number is no value.");
+        sections.put("zookeeper.resources", "CPU and memory of each ZooKeeper server.");
+        sections.put("zookeeper.storage", "PersistentVolumeClaims of the ZooKeeper servers.");
+        sections.put("controller", "The KRaft controllers. Their number is fixed.");
         sections.put("controller.image", "Image of the controllers.");
         sections.put("controller.resources", "CPU and memory of each controller.");
-        sections.put("controller.storage", "Claims of the controllers.");
-        sections.put("global", "For all charts of an umbrella chart.");
+        sections.put("controller.storage", "PersistentVolumeClaims of the controllers.");
+        sections.put("global", "Values shared by all charts in an umbrella chart.");
         for (String group : List.of("", "zookeeper.", "controller.")) {
-            sections.put(group + "resources.requests", "What a node must have free.");
-            sections.put(group + "resources.limits", "What a pod may use.");
+            sections.put(group + "resources.requests", "Resources that Kubernetes reserves for each pod.");
+            sections.put(group + "resources.limits", "Maximum resources that each pod may use.");
         }
         return sections;
     }
 
     private static String claims(ClaimRetention retention) {
         if (retention.equals(ClaimRetention.KEPT)) {
-            return "They outlive pods, scale-in and the release.";
+            return "They are kept when you delete pods, scale down or uninstall the release.";
         }
         if (retention.whenDeleted() == Policy.RETAIN) {
-            return "They outlive pods and the release; a scale-in deletes them.";
+            return "They are kept when you delete pods or uninstall the release. Scaling down deletes the claims of the"
+                    + " removed brokers.";
         }
         return retention.whenScaled() == Policy.RETAIN
-                ? "They outlive pods and scale-in; the release's end deletes them, and all records."
-                : "They outlive pods; a scale-in and the release's end delete them, and their records.";
+                ? "They are kept when you delete pods or scale down. Uninstalling the release deletes them and all records."
+                : "They are kept when you delete pods. Scaling down or uninstalling the release deletes claims and their"
+                        + " records.";
     }
 }

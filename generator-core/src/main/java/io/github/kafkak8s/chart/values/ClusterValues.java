@@ -36,7 +36,8 @@ final class ClusterValues {
 
     void pullSecrets() {
         rows.at("imagePullSecrets", "pull secrets")
-                .doc("Existing Secrets with registry credentials, as in a pod: - name: registry.")
+                .doc("Existing Secrets with registry credentials, in the format of a pod spec, such as"
+                        + " [{name: registry}].")
                 .schema(Schemas.secretNames())
                 .probes(
                         List.of(Map.of("name", "mirror"), Map.of("name", "registry.example")),
@@ -52,9 +53,10 @@ final class ClusterValues {
     /** Broker settings and logging. */
     void configuration() {
         rows.at("config", "broker settings")
-                .doc("Settings of brokers and controllers, by key of Kafka " + cluster.version()
-                        + ", as in server.properties. null removes a setting: replication factors are then derived from the"
-                        + " number of brokers, all others are Kafka's defaults.")
+                .doc("Kafka " + cluster.version()
+                        + " settings for brokers and controllers, as in server.properties. To remove a setting, set it to"
+                        + " null. Kafka then uses its default, except for replication factors, which the chart derives from the"
+                        + " number of brokers.")
                 .schema(ConfigSchema.of(cluster))
                 .probes(ConfigProbes.of(cluster).toArray())
                 .map(
@@ -73,12 +75,13 @@ final class ClusterValues {
 
     void topics() {
         rows.at("topics", "topics")
-                .doc("Topics that a Job creates and changes: name, partitions, replicationFactor"
+                .doc("Topics that a Job creates and updates. Each entry has a name, and can have partitions,"
+                        + " replicationFactor"
                         + (TopicFiles.leastDisk(Layout.of(cluster)).isPresent()
-                                ? ", diskShare (percent of each disk for all its partitions)"
+                                ? ", diskShare (the percentage of each disk that the topic may use)"
                                 : "")
-                        + ", config (settings of topics), and deleted: true for those that must not exist. Topics that are not"
-                        + " listed stay as they are.")
+                        + " and config (topic settings). To delete a topic, set its field deleted to true. The Job does not"
+                        + " change topics that are not listed.")
                 .schema(Topics.schema(cluster))
                 .probes(Topics.probes(cluster).toArray())
                 .trees(
@@ -88,9 +91,9 @@ final class ClusterValues {
 
     void rebalancing() {
         rows.at("rebalancing", "rebalancing")
-                .doc(
-                        "Bytes per second that each broker may send, and receive, while a Job moves replicas to new brokers, or"
-                                + " away from those that leave, for example 50Mi. Leave empty to keep replicas where they are.")
+                .doc("Enables a Job that moves replicas when you add or remove brokers. The value limits the bytes per"
+                        + " second that each broker sends or receives for this, for example 50Mi. Leave empty to keep replicas"
+                        + " where they are.")
                 .schema(Schemas.OPTIONAL_BYTES)
                 .probes("77Mi", "2G")
                 .optional(
@@ -104,9 +107,10 @@ final class ClusterValues {
         List<StorageClass> classes = cluster.storageClasses();
         if (!classes.isEmpty()) {
             rows.at("storageClass.create", "StorageClasses")
-                    .doc("Whether the release has the " + (classes.size() == 1 ? "StorageClass " : "StorageClasses ")
+                    .doc("Whether to create the " + (classes.size() == 1 ? "StorageClass " : "StorageClasses ")
                             + classes.stream().map(StorageClass::name).collect(Collectors.joining(", "))
-                            + "; false where another release or somebody else made it.")
+                            + ". Set to false if another release or an administrator has already created"
+                            + (classes.size() == 1 ? " it." : " them."))
                     .enabled(before -> before.storageClasses(List.of()));
         }
     }
@@ -115,14 +119,16 @@ final class ClusterValues {
     void networking() {
         Networking networking = cluster.networking();
         rows.at("service.annotations", "annotations of the bootstrap service")
-                .doc("Annotations of the bootstrap service.")
+                .doc("Annotations of the bootstrap Service.")
                 .schema(Schemas.anyAnnotations())
                 .entries(
                         networking.bootstrapServiceAnnotations(),
                         (before, annotations) -> before.networking(to -> to.bootstrapServiceAnnotations(annotations)));
         rows.at("networkPolicy.enabled", "NetworkPolicies")
-                .doc("Whether to create NetworkPolicies. Other pods can then connect only where the peers of listeners"
-                        + " allow it, for metrics, and to ports that the description adds.")
+                .doc(
+                        "Whether to create NetworkPolicies. With them, only the clients in a listener's peers can connect to that"
+                                + " listener."
+                                + " Metrics ports, and ports that the description adds, stay open to all.")
                 .flag(networking.networkPolicies(), (before, on) -> before.networking(to -> to.networkPolicies(on)));
         rows.at("clusterDomain", "DNS domain")
                 .doc("DNS domain of the Kubernetes cluster. It is part of the addresses that brokers advertise.")
@@ -136,7 +142,8 @@ final class ClusterValues {
 
     void disruptionBudgets() {
         rows.at("podDisruptionBudget.enabled", "PodDisruptionBudgets")
-                .doc("Whether node drains can evict only one pod of each kind at a time.")
+                .doc("Whether to create PodDisruptionBudgets, so that node drains evict only one pod of each kind at"
+                        + " a time.")
                 .flag(cluster.pods().disruptionBudgets(), KafkaCluster::disruptionBudgets);
     }
 

@@ -31,8 +31,9 @@ public final class CompanionValues {
             if (Port.of(CompanionPods.sidecar(Layout.of(cluster), companion)).stream()
                     .anyMatch(port -> !port.isMetrics())) {
                 rows.at("peers", "peers of " + name)
-                        .doc("Who can connect: namespaceSelector, podSelector or ipBlock, as in a NetworkPolicy. Leave"
-                                + " empty to allow nobody but kubectl port-forward.")
+                        .doc("Clients that may connect to " + name
+                                + ". Each entry is a namespaceSelector, podSelector or"
+                                + " ipBlock, as in a NetworkPolicy. An empty list allows only kubectl port-forward.")
                         .schema(Peers.schema())
                         .probes(Peers.probes().toArray())
                         .trees(

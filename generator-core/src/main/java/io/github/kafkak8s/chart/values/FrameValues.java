@@ -14,10 +14,12 @@ final class FrameValues {
 
     static void fullname(Rows rows) {
         rows.at("fullnameOverride", "name of the cluster")
-                .doc("Name of the cluster, and prefix of all names. Leave empty to use the release name. Do not change"
-                        + " it on a running cluster: a different name creates a new cluster with new claims.")
+                .doc("Name of the cluster, and prefix of all object names. Leave empty to use the release name,"
+                        + " followed by the subchart name in an umbrella chart. Do not change it on a running cluster, because a"
+                        + " different name creates a new, empty cluster.")
                 .schema(Schemas.pattern(
-                        "^([a-z]([a-z0-9-]*[a-z0-9])?)?$", "lower-case letters, digits and \"-\", first a letter"))
+                        "^([a-z]([a-z0-9-]*[a-z0-9])?)?$",
+                        "lower-case letters, digits and \"-\", starting with a letter"))
                 .inFrame(Type.OPTIONAL, "");
     }
 
@@ -26,7 +28,7 @@ final class FrameValues {
         Map<String, Object> object = Schemas.ordered("type", "object", "properties", fields);
         object.put("required", List.of("apiVersion", "kind", "metadata"));
         rows.at("extraObjects", "further objects")
-                .doc("Additional Kubernetes objects, such as a PodMonitor. They are rendered as they are.")
+                .doc("Additional Kubernetes objects, such as a PodMonitor. The chart renders them unchanged.")
                 .schema(Schemas.listOf(object))
                 .inFrame(Type.TREES, List.of());
     }

@@ -20,7 +20,7 @@ public final class GlobalValues {
     static void addTo(Rows all, KafkaCluster cluster) {
         Rows rows = all.in("global.");
         rows.at("imageRegistry", "registry of all images")
-                .doc("Registry of all images, with an optional path. Leave empty to use the registry of each image.")
+                .doc("Registry for all images. It can include a path. Leave empty to use the registry of each image.")
                 .schema(registry())
                 .probes("all.example.com:5000", "every.example.com/mirror")
                 .optional(
@@ -32,7 +32,8 @@ public final class GlobalValues {
                                 .orElse(before));
         rows.at("imagePullSecrets", "pull secrets of all charts")
                 .doc(
-                        "Existing Secrets with registry credentials, in addition to imagePullSecrets. Use names or the same format.")
+                        "Existing Secrets with registry credentials, in addition to imagePullSecrets. Each entry is a name,"
+                                + " or a map such as {name: registry}.")
                 .schema(Schemas.secretNames())
                 .probes(List.of(Map.of("name", "all"), "registry.example"), List.of("every"), List.of())
                 .trees(
@@ -42,7 +43,7 @@ public final class GlobalValues {
         List<PodSet.Kind> kinds = withStorageClass(cluster);
         if (!kinds.isEmpty()) {
             rows.at("storageClass", "storage class of all charts")
-                    .doc("StorageClass of all new claims. Replaces storage.className if it is set.")
+                    .doc("StorageClass of all new PersistentVolumeClaims. Overrides storage.className.")
                     .immutable("")
                     .schema(Schemas.OPTIONAL_DNS_NAME)
                     .probes("all-fast", "all-slow")
@@ -53,7 +54,7 @@ public final class GlobalValues {
         }
         if (kinds.stream().anyMatch(kind -> storageClass(cluster, kind).isEmpty())) {
             rows.at("defaultStorageClass", "storage class of all charts")
-                    .doc("StorageClass of new claims for which no other class is set.")
+                    .doc("StorageClass of new PersistentVolumeClaims for which no other class is set.")
                     .immutable("")
                     .schema(Schemas.OPTIONAL_DNS_NAME)
                     .probes("default-fast", "default-slow")

@@ -41,7 +41,8 @@ public record ImageValues(
     /** The section of the image that asks for zones. */
     static final String RACK = "rack.image";
 
-    private static final String TAG_OF_HELPERS = "Tag, never latest, because it could differ between pods.";
+    private static final String TAG_OF_HELPERS =
+            "Image tag. The chart refuses latest, because it could differ between pods.";
 
     /** Every image that a description names, but for those of pools, which are structural. */
     public static List<ImageValues> of(KafkaCluster cluster) {
@@ -75,15 +76,16 @@ public record ImageValues(
         // Probes of different images differ.
         int number = path.length();
         rows.at("registry", "registry")
-                .doc("Host of the registry or of your mirror. It can include a path.")
+                .doc("Host of the image registry or of your mirror. It can include a path.")
                 .schema(Schemas.orStandard(parts.registry(), GlobalValues.registry()))
                 .probes("mirror" + number + ".example.com:5000", "other" + number + ".example.com")
                 .text(Type.OPTIONAL, parts.registry(), part(ImageReference::registry));
         rows.at("repository", "repository")
-                .doc("Repository of an image with " + content + ". One that begins with a host needs no registry.")
+                .doc("Image repository. The image must contain " + content
+                        + ". If the repository begins with a host, the registry value is ignored.")
                 .schema(Schemas.pattern(
                         "^((" + ImageReference.REGISTRY + ")/)?" + ImageReference.REPOSITORY + "$",
-                        "a repository without tag"))
+                        "a repository without a tag"))
                 .probes("mirrored/" + number, "another/" + number)
                 .text(
                         Type.PLAIN,
@@ -98,15 +100,16 @@ public record ImageValues(
                 .probes("9." + number + ".1", "8." + number + ".2")
                 .text(Type.OPTIONAL, parts.tag(), part(ImageReference::tag));
         rows.at("digest", "digest")
-                .doc("Digest: sha256: and 64 hexadecimal digits. If set, the tag is ignored.")
+                .doc("Image digest. If you set it, the tag is ignored.")
                 .schema(Schemas.pattern(
-                        "^" + ImageReference.DIGEST + (onlyDigest ? "$" : "?$"), "sha256: and 64 hexadecimal digits"))
+                        "^" + ImageReference.DIGEST + (onlyDigest ? "$" : "?$"),
+                        "\"sha256:\" followed by 64 hexadecimal digits"))
                 .probes(
                         "sha256:" + Integer.toHexString(15 - number % 10).repeat(64),
                         "sha256:" + Integer.toHexString(number % 5).repeat(64))
                 .text(onlyDigest ? Type.TEXT : Type.OPTIONAL, parts.digest(), part(ImageReference::digest));
         rows.at("pullPolicy", "pull policy")
-                .doc("Pull policy: IfNotPresent, Always or Never.")
+                .doc("Image pull policy: IfNotPresent, Always or Never.")
                 .choice(image.pullPolicy(), (before, policy) -> changed(before, pulled -> pulled.pullPolicy(policy)));
     }
 
@@ -137,13 +140,13 @@ public record ImageValues(
         PodSet.Kind kind = podSet.kind();
         return new ImageValues(
                 ChartValues.section(kind) + "image",
-                "the layout of this one: the same folders, scripts and user",
-                "Tag of a build of the same version, never latest. "
+                "the same directories and scripts as the default image, and use the same user",
+                "Image tag. Use it to choose another build of the same version. The chart refuses latest. "
                         + (podSet.isKafka()
-                                ? "To keep an older Kafka "
+                                ? "To stay on an older Kafka "
                                         + podSet.cluster().version().major()
-                                        + ", use its version. For a newer Kafka, use a newer chart."
-                                : "For a different version, render another chart."),
+                                        + ".x version, set the tag to that version. For a newer Kafka, use a newer chart."
+                                : "For a different version, generate a new chart."),
                 cluster -> Layout.of(cluster).podSets().stream()
                         .filter(same -> same.kind() == kind)
                         .findFirst()
@@ -152,10 +155,10 @@ public record ImageValues(
     }
 
     private static ImageValues ofMetrics(KafkaCluster described) {
-        String content = "/bin/sh and the exporter's agent in the same folder";
+        String content = "/bin/sh, and the exporter's agent in the same directory as the default image";
         if (described.metrics() instanceof Metrics.JmxSidecar sidecar) {
-            content = "Java and the " + (JmxExporter.isAgent(sidecar) ? "exporter's agent" : "standalone exporter")
-                    + " at the same path";
+            content = "Java, and the " + (JmxExporter.isAgent(sidecar) ? "exporter's agent" : "standalone exporter")
+                    + " at the same path as the default image";
         }
         return new ImageValues(
                 METRICS,
@@ -171,7 +174,7 @@ public record ImageValues(
         String name = companion.name();
         return new ImageValues(
                 CompanionValues.section(companion) + ".image",
-                name + " and the layout of this one",
+                name + ", with the same layout as the default image",
                 TAG_OF_HELPERS,
                 cluster -> cluster.companions().stream()
                         .filter(same -> same.name().equals(name))

@@ -57,7 +57,8 @@ public final class KnownValues {
                 .filter(listener -> listener.allowed().isEmpty())
                 .map(listener -> "listeners." + listener.name() + ".peers")
                 .toList();
-        return "# What templates read about values.yaml, which Helm does not show them. To change a value, use -f or --set.\n"
+        return "# The templates read the defaults from this file, because Helm hides values.yaml from them.\n"
+                + "# To change a value, use -f or --set.\n"
                 + Yaml.write(Schemas.ordered(
                         "defaults", defaults,
                         "described", AllPods.described(Layout.of(cluster)),
@@ -78,12 +79,12 @@ public final class KnownValues {
                 root,
                 ListenerValues.BOOTSTRAP_TYPE,
                 Schemas.choice(ListenerValues.BOOTSTRAP_TYPES),
-                "Deprecated: type of the bootstrap service. It serves only clients that resolve and reach the names of pods. Others need a"
-                        + " listener with access from outside, in the description.");
+                "Deprecated. Type of the bootstrap Service. Clients must still be able to resolve and reach the pod names."
+                        + " For external clients, add a listener with access from outside to the description.");
         for (ChartValue value : values) {
             renamed().forEach((old, paths) -> {
                 if (paths.get(0).equals(value.path())) {
-                    String doc = "Deprecated: the older name of " + String.join(", ", paths) + ".";
+                    String doc = "Deprecated. This is the older name of " + String.join(", ", paths) + ".";
                     ValuesSchema.put(root, old, value.schema(), doc);
                 }
             });
@@ -94,8 +95,8 @@ public final class KnownValues {
                         root,
                         GRACE,
                         schema,
-                        value.doc() + " Less than " + least
-                                + " is deprecated: the time for the shutdown alone, as in older charts.");
+                        value.doc() + " Values below " + least
+                                + " are deprecated. As in older charts, they set only the time for the shutdown, without the wait.");
             }
         }
     }

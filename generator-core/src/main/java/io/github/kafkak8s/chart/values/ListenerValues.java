@@ -36,9 +36,10 @@ final class ListenerValues {
             String name = listener.name();
             Rows rows = all.in("listeners." + name + ".");
             rows.at("peers", "peers of the listener " + name)
-                    .doc("Who can connect to port " + listener.port() + ", in addition to the cluster's own pods:"
-                            + " namespaceSelector, podSelector or ipBlock, as in a NetworkPolicy. podSelector: {} is every pod of"
-                            + " the release's namespace. Leave empty to allow everyone.")
+                    .doc("Clients that may connect to port " + listener.port()
+                            + ", in addition to the cluster's own pods."
+                            + " Each entry is a namespaceSelector, podSelector or ipBlock, as in a NetworkPolicy. An empty podSelector"
+                            + " selects all pods in the release's namespace. An empty list allows all clients.")
                     .schema(Peers.schema())
                     .probes(Peers.probes().toArray())
                     .trees(
@@ -49,17 +50,18 @@ final class ListenerValues {
                 nodePorts(rows, listener, ports);
             } else if (listener.access() instanceof Access.ByName names) {
                 rows.at("domain", "domain of the listener " + name)
-                        .doc("Domain of the names that brokers advertise to clients outside, each that of its pod."
-                                + " After a change, these are cut off until all brokers have restarted.")
+                        .doc(
+                                "DNS domain for external clients. Each broker advertises its pod name in this domain."
+                                        + " If you change the domain, external clients are cut off until all brokers have restarted.")
                         .schema(Schemas.HOST)
                         .probes(name + "-1.example.com", name + ".k8s.example.net")
                         .text(Type.TEXT, names.domain(), access(name, Access.ByName.class, Access.ByName::domain));
             }
             if (listener.access() instanceof Access.LoadBalancers balancers) {
                 rows.at("annotations", "annotations of the load balancers of " + name)
-                        .doc("Annotations of the load balancers' Services.")
+                        .doc("Annotations of the listener's LoadBalancer Services.")
                         .schema(Schemas.annotations(
-                                "^external-dns\\.alpha\\.kubernetes\\.io/hostname$", "written by the chart", Set.of()))
+                                "^external-dns\\.alpha\\.kubernetes\\.io/hostname$", Schemas.SET_BY_CHART, Set.of()))
                         .entries(
                                 balancers.annotations(),
                                 access(
@@ -73,8 +75,8 @@ final class ListenerValues {
     private static void nodePorts(Rows rows, Listener listener, Access.NodePorts ports) {
         String name = listener.name();
         rows.at("host", "host of the listener " + name)
-                .doc("Name or IP address of one or more nodes, which all brokers advertise to clients outside. After a"
-                        + " change, these are cut off until all brokers have restarted.")
+                .doc("DNS name or IP address that leads to one or more nodes. All brokers advertise it to external"
+                        + " clients. If you change it, external clients are cut off until all brokers have restarted.")
                 .schema(listener.isEncrypted() ? Schemas.CERTIFIED_ADDRESS : Schemas.ADDRESS)
                 .probes(
                         "nodes-" + name + ".example.com",
@@ -90,8 +92,9 @@ final class ListenerValues {
                                 Access.NodePorts.class,
                                 (before, host) -> Copy.with(before, Access.NodePorts::host, host)));
         rows.at("firstNodePort", "first node port of the listener " + name)
-                .doc("Node port of the first broker; the others have the next ones. Kubernetes refuses ports that other"
-                        + " Services still have, so change it by at least the number of brokers.")
+                .doc(
+                        "Node port of the first broker. The other brokers use the following ports. If you change it, the"
+                                + " old and new port ranges must not overlap, because Kubernetes rejects ports that are still in use.")
                 .schema(Schemas.integer(AccessRules.FIRST_NODE_PORT, AccessRules.LAST_NODE_PORT))
                 .probes(30_500L + name.length(), 31_700L + name.length())
                 .integer(

@@ -34,8 +34,8 @@ final class MonitoringValues {
         }
         if (monitoring.hasAlerts()) {
             rows.at("prometheusRule.enabled", "alerts")
-                    .doc("Whether to create a PrometheusRule with alerts. Needs the Prometheus operator. Brokers"
-                            + " restart after a change, because they export the sizes of partitions for it.")
+                    .doc("Whether to create a PrometheusRule with alerts. Needs the Prometheus operator. Changing"
+                            + " this value restarts the brokers, because they export partition sizes for the alerts.")
                     .enabled(before -> changed(before, to -> to.alerts(false)));
         }
         if (monitoring.hasDashboard()) {
@@ -45,7 +45,9 @@ final class MonitoringValues {
         }
         if (monitoring.hasObjects()) {
             rows.at("labels", "labels for Prometheus")
-                    .doc("Labels by which Prometheus and Grafana select these objects.")
+                    .doc(
+                            "Labels of the PodMonitor, the PrometheusRule and the dashboard ConfigMap. Prometheus and Grafana"
+                                    + " select these objects by their labels.")
                     .schema(Schemas.labels(Set.of()))
                     .entries(monitoring.labels(), (before, labels) -> changed(before, to -> to.labels(labels)));
         }

@@ -39,7 +39,7 @@ final class PodValues {
     void resources() {
         Resources resources = group.pods().resources();
         rows.at("resources.requests.cpu", "requested CPU")
-                .doc("CPU request, in cores or millicores: 2, 0.5 or 500m.")
+                .doc("CPU request of each pod, in cores or millicores.")
                 .schema(Schemas.CPU)
                 .probes(offset(7) + "00m", Integer.toString(offset(3)))
                 .text(Type.TEXT, resources.cpu().toString(), resources((before, cpu) -> before.cpu(Cpu.of(cpu))));
@@ -49,8 +49,8 @@ final class PodValues {
                 .inFrame(Type.OPTIONAL, "");
         int percent = group.pods().jvm().heapPercent();
         rows.at("resources.limits.memory", "memory")
-                .doc("Memory limit. " + (percent == 50 ? "Half" : percent + " percent")
-                        + " of it is used for the Java heap, at most 6Gi, and the rest for the page cache.")
+                .doc("Memory limit. By default, the Java heap uses " + (percent == 50 ? "half" : percent + " percent")
+                        + " of it, up to 6Gi. The rest is left for the page cache.")
                 .schema(Schemas.BYTES)
                 .probes(offset(16) + "Gi", offset(1500) + "Mi")
                 .text(
@@ -60,8 +60,8 @@ final class PodValues {
         rows.at("resources.limits.cpu", "CPU limit")
                 .doc(
                         kind == PodSet.Kind.BROKER
-                                ? "CPU limit. Set it only if a quota requires one: a limit slows down Kafka even if its node is not busy."
-                                        + " All other containers then have a limit, too."
+                                ? "CPU limit. Set it only if a ResourceQuota requires one, because a limit slows down Kafka even on an"
+                                        + " idle node. If you set it, all other containers also get a CPU limit."
                                 : "CPU limit. Leave empty to use the limit of the brokers, if they have one.")
                 .schema(Schemas.OPTIONAL_CPU)
                 // The second one is less than controllers and pools request, small ones too.
@@ -71,7 +71,9 @@ final class PodValues {
                         resources((before, limit) -> Copy.with(before, Resources::cpuLimit, limit.map(Cpu::of))));
         if (kind == PodSet.Kind.BROKER || group.pods().jvm().heap().isPresent()) {
             rows.at("heap", "Java heap")
-                    .doc("Size of the Java heap, at most half of the memory. Leave empty to derive it from the memory.")
+                    .doc("Size of the Java heap. It must be "
+                            + (kind == PodSet.Kind.ZOOKEEPER ? "less than" : "at most half of")
+                            + " the memory limit. Leave empty to derive it from the memory limit.")
                     .schema(Schemas.OPTIONAL_BYTES)
                     .probes(offset(700) + "Mi", "3Gi")
                     .optional(
@@ -88,7 +90,7 @@ final class PodValues {
     void storage() {
         if (hasStorageClass(group)) {
             rows.at("storage.className", "storage class")
-                    .doc("StorageClass of new claims. Leave empty for the default class.")
+                    .doc("StorageClass of new PersistentVolumeClaims. Leave empty for the default class.")
                     .immutable("")
                     .schema(Schemas.OPTIONAL_DNS_NAME)
                     .probes("fast-" + kind.component(), "slow")
@@ -99,10 +101,9 @@ final class PodValues {
             // Without a unit, YAML could take it for a number.
             boolean hasUnit = Character.isLetter(size.charAt(size.length() - 1));
             rows.at("storage.size", "size of the claims")
-                    .doc("Size of new claims.")
-                    .immutable(
-                            "expand the claims, delete the StatefulSet with --cascade=orphan, then upgrade; with Argo CD,"
-                                    + " sync without pruning")
+                    .doc("Size of new PersistentVolumeClaims.")
+                    .immutable("To use a larger size anyway, expand the existing claims, delete the StatefulSet with"
+                            + " --cascade=orphan, and then upgrade. With Argo CD, sync without pruning.")
                     .schema(Schemas.orStandard(size, hasUnit ? Schemas.SIZE : Schemas.BYTES))
                     .probes(offset(70) + "Gi", offset(900) + "G")
                     .text(
@@ -124,13 +125,16 @@ final class PodValues {
         String pods = kind.component() + " pods";
         Placement placement = group.pods().placement();
         rows.at("affinity", "affinity of the " + pods)
-                .doc("Affinity of " + pods + ", as in a pod. Each of nodeAffinity, podAffinity and podAntiAffinity"
-                        + " that you set replaces the one of the chart; an empty one, {}, removes it.")
+                .doc(
+                        "Affinity of " + pods + ", as in a pod spec. If you set nodeAffinity, podAffinity or"
+                                + " podAntiAffinity, it replaces that part of the chart's affinity. To remove a part, set it to {}.")
                 .schema(Schemas.reference("affinity"))
                 .inFrame(Type.MAP, Map.of());
         rows.at("podAntiAffinity", "separation of the " + pods)
-                .doc("Whether two " + pods + " can run on the same node: required (never; pods without a free node"
-                        + " stay Pending), preferred (only if necessary), or none (always).")
+                .doc(
+                        "Whether to keep " + pods
+                                + " on separate nodes. With required, a pod stays Pending if no node is"
+                                + " free. With preferred, pods share a node only if necessary. With none, pods can always share a node.")
                 .schema(Schemas.choice(List.of("required", "preferred", NONE)))
                 .probes("required", "preferred", NONE)
                 .text(
@@ -144,7 +148,7 @@ final class PodValues {
                 .schema(Schemas.selector())
                 .entries(placement.nodeSelector(), placement(Placement::nodeSelector));
         rows.at("tolerations", "tolerations")
-                .doc("Taints that " + pods + " tolerate, as in a pod. Your list replaces the default.")
+                .doc("Taints that " + pods + " tolerate, as in a pod spec. Your list replaces the default.")
                 .schema(Tolerations.schema())
                 .probes(Tolerations.probes(kind.component()).toArray())
                 .trees(

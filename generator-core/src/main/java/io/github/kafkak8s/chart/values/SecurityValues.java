@@ -19,9 +19,10 @@ final class SecurityValues {
         Certificates certificates = cluster.security().certificates().orElse(null);
         if (certificates instanceof Certificates.Issued issued) {
             rows.at("certificates.issuer", "issuer of certificates")
-                    .doc("Name of the cert-manager "
-                            + (issued.clusterIssuer() ? "ClusterIssuer" : "Issuer in the release's namespace")
-                            + " that signs for brokers and controllers. It must fill ca.crt.")
+                    .doc(
+                            "Name of the cert-manager "
+                                    + (issued.clusterIssuer() ? "ClusterIssuer" : "Issuer in the release's namespace")
+                                    + " that signs the certificates of brokers and controllers. The issuer must provide ca.crt.")
                     .schema(Schemas.DNS_NAME)
                     .probes("issuer-a", "issuer-b.example")
                     .text(
@@ -32,12 +33,12 @@ final class SecurityValues {
         } else if (certificates instanceof Certificates.OfSecret given) {
             rows.at("certificates.secret", "Secret with certificates")
                     .doc(
-                            "Existing Secret with tls.key (PKCS#8, not encrypted), tls.crt and ca.crt. The certificate must be for"
-                                    + " servers and clients"
+                            "Existing Secret with tls.key (PKCS#8, not encrypted), tls.crt and ca.crt. The certificate must allow"
+                                    + " both server and client authentication"
                                     + given.subject()
-                                            .map(subject -> ", with the subject " + subject)
+                                            .map(subject -> ", and have the subject " + subject)
                                             .orElse("")
-                                    + ". README.md lists its names.")
+                                    + ". The chart's README.md lists the required DNS names under Install.")
                     .schema(Schemas.DNS_NAME)
                     .probes("tls-a", "tls-b.example")
                     .text(
@@ -50,7 +51,8 @@ final class SecurityValues {
             List<String> superUsers = cluster.security().superUsers();
             rows.at("superUsers", "administrators")
                     .doc(
-                            "Users whom no ACL limits: subjects of certificates, such as CN=ops, or SCRAM users; without User:.")
+                            "Users with full access, regardless of ACLs. Each entry is a certificate subject, such as CN=ops, or"
+                                    + " the name of a SCRAM user. Leave out the \"User:\" prefix.")
                     .schema(users(superUsers))
                     .probes(List.of("CN=probe-a", "probe-b"), List.of("probe-c"), List.of())
                     .list(
@@ -67,8 +69,10 @@ final class SecurityValues {
                 described.stream().filter(name -> !name.matches(pattern)).toList();
         Map<String, Object> user = Schemas.except(
                 Schemas.ordered("enum", List.of("ANONYMOUS")),
-                "somebody who logs in",
-                Schemas.pattern(pattern, "a subject, e.g. CN=ops,O=shop, or the name of a SCRAM user, without User:"));
+                "an authenticated user, not ANONYMOUS",
+                Schemas.pattern(
+                        pattern,
+                        "a certificate subject such as CN=ops,O=shop, or the name of a SCRAM user, without the \"User:\" prefix"));
         return Schemas.setOf(
                 others.isEmpty() ? user : Schemas.ordered("if", Schemas.ordered("enum", others), "else", user));
     }

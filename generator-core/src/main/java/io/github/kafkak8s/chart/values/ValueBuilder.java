@@ -41,12 +41,11 @@ final class ValueBuilder {
     /**
      * A value that no upgrade may change.
      *
-     * @param instead what to do, in a few words; may be empty
+     * @param instead what to do, in whole sentences; may be empty
      */
     ValueBuilder immutable(String instead) {
         this.immutable = true;
-        return doc(
-                doc + " Cannot be changed after the installation" + (instead.isEmpty() ? "." : ": " + instead + "."));
+        return doc(doc + " Cannot be changed after the installation." + (instead.isEmpty() ? "" : " " + instead));
     }
 
     ValueBuilder schema(Map<String, Object> schema) {

@@ -18,7 +18,7 @@ public final class ValuesSchema {
         Map<String, Object> root = Schemas.closed(new LinkedHashMap<>());
         for (ChartValue value : values) {
             Object format = value.schema().get("description");
-            put(root, value.path(), value.schema(), value.doc() + (format == null ? "" : " Write " + format + "."));
+            put(root, value.path(), value.schema(), value.doc() + (format == null ? "" : " Format: " + format + "."));
         }
         Map<String, Object> properties = Schemas.fields(root.get("properties"));
         // Other charts of an umbrella chart have values of their own there.
@@ -27,7 +27,7 @@ public final class ValuesSchema {
                 "enabled",
                 Schemas.ordered(
                         "type", "boolean",
-                        "description", "Of umbrella charts, where false leaves this chart out."));
+                        "description", "Only for use in an umbrella chart. Set to false to leave this chart out."));
         // No value of a description: it lets an upgrade pass, and changes nothing that is rendered.
         properties.put(FrameValues.ACCEPTED_CHANGES, Schemas.orNull(withReasons(Schemas.acceptedChanges())));
         properties.put(
@@ -35,7 +35,7 @@ public final class ValuesSchema {
                 Schemas.ordered(
                         "type", "object",
                         "additionalProperties", Schemas.FLAG,
-                        "description", "Written by the generator."));
+                        "description", "Set by kafka-k8s. Do not change it."));
         new KnownValues(values).accept(root);
         OtherNames.refuse(root);
         Map<String, Object> definitions = ConfigSchema.definitions();

@@ -171,15 +171,17 @@ class LinesTest {
     void aBlockCannotEndInEmptyLines() {
         assertThatThrownBy(() -> template(toy -> fields("file", lines("a", toy.name(), "")), Toys.NAME))
                 .isInstanceOf(Unexplained.class)
-                .hasMessage("toy.yaml[0].file ends in an empty line as described, which a block of text cannot keep;"
-                        + " end it in one line break");
+                .hasMessage(
+                        "toy.yaml[0].file ends in an empty line as described. A YAML block in the chart would drop that line."
+                                + " End the text with a single line break");
     }
 
     @Test
     void aBlockCannotStartWithABlank() {
         assertThatThrownBy(() -> template(toy -> fields("file", lines(" " + toy.name(), "a")), Toys.NAME))
                 .isInstanceOf(Unexplained.class)
-                .hasMessage("toy.yaml[0].file starts with a blank as described, which a block of text takes for its"
-                        + " indentation; start it with another character");
+                .hasMessage(
+                        "toy.yaml[0].file starts with a space as described. A YAML block in the chart would treat it as"
+                                + " indentation. Start the text with another character");
     }
 }

@@ -19,17 +19,17 @@ after by name, each with the files of its pods, their static volumes, NetworkPol
 {{- $moves := and $from $to (ne $from $to) (not (has $step (list "04" "40"))) }}
 {{- if $moves }}
 {{- if has $step (list "23" "34" "20") }}
-{{- $harms = append $harms (list "coordination" $release.Name "the next phase of the migration between ZooKeeper and KRaft, or the way back. Only mean it after the first steps that \"mvn kafka-k8s:plan\" lists: without them, brokers may put all their partitions aside") }}
+{{- $harms = append $harms (list "coordination" $release.Name "this upgrade starts the next phase of the migration from ZooKeeper to KRaft, or reverts the migration. First complete the steps that \"mvn kafka-k8s:plan\" lists, or brokers may start without their data") }}
 {{- else if not (has $step (list "01" "12" "32" "10")) }}
-{{- $harms = append $harms (list "coordination" $release.Name "a phase of the migration between ZooKeeper and KRaft is left out, and brokers would put all their partitions aside. Take one phase after another") }}
+{{- $harms = append $harms (list "coordination" $release.Name "this upgrade skips a phase of the migration between ZooKeeper and KRaft, so brokers would start without their data. Apply one phase at a time") }}
 {{- end }}
 {{- end }}
 {{- if and $quorum.kind (ne $quorum.kind $next.kind) }}
 {{- if not $moves }}
-{{- $harms = append $harms (list "coordination" $release.Name (printf "coordination from %s to %s. The new one knows no topic. From ZooKeeper, a migration leads to KRaft: describe its phases. Otherwise install another release, and copy the topics" $quorum.kind $next.kind)) }}
+{{- $harms = append $harms (list "coordination" $release.Name (printf "would change from %s to %s. The cluster would start without your topics. To move from ZooKeeper to KRaft, describe a migration. For any other change, install a second release and copy the topics" $quorum.kind $next.kind)) }}
 {{- end }}
 {{- else if and $quorum.kind (not $quorum.set) (not $known) }}
-{{- $harms = append $harms (list "coordination" $release.Name (printf "ZooKeeper from %s to %s. Unless these are other names of the same ensemble, no topic is known there" (keys $quorum.members | sortAlpha | join ",") (keys $next.members | sortAlpha | join ","))) }}
+{{- $harms = append $harms (list "coordination" $release.Name (printf "ZooKeeper would change from %s to %s. Unless both addresses lead to the same ensemble, Kafka would no longer find your topics" (keys $quorum.members | sortAlpha | join ",") (keys $next.members | sortAlpha | join ","))) }}
 {{- else if and $quorum.set (eq $quorum.set $next.set) (ne (toJson $quorum.members) (toJson $next.members)) }}
 {{- $harms = append $harms (include "[= prefix =].voters" (list $quorum $next) | fromJsonArray) }}
 {{- end }}
@@ -52,7 +52,7 @@ after by name, each with the files of its pods, their static volumes, NetworkPol
 {{- end }}
 {{- $isAllowed := or (eq $from "" (index . 4) $to) (empty $to) (and (eq "[= formatKey =]" (first .)) (lt (int $from) (int $to))) }}
 {{- if not $isAllowed }}
-{{- $harms = append $harms (list (index . 1) (index . 2) (printf "%s from %s to %s. %s" (index . 3) $from $to (last .))) }}
+{{- $harms = append $harms (list (index . 1) (index . 2) (printf "%s would change from %s to %s. %s" (index . 3) $from $to (last .))) }}
 {{- end }}
 {{- end }}
 {{- /* Controllers vote already while brokers still have their metadata from ZooKeeper. */}}
@@ -69,20 +69,20 @@ after by name, each with the files of its pods, their static volumes, NetworkPol
 {{- $needs = include "[= prefix =].missing" (list $new.uses $old.offers) | fromJsonArray }}
 {{- end }}
 {{- if or $lacks $needs }}
-{{- $advice := "Take the steps of TlsStep in the description" }}
+{{- $advice := "Follow the steps of TlsStep in the description, one upgrade at a time" }}
 {{- if contains "Certificates of" (join " " $needs) }}
-{{- $advice = "Mean it only if the same CA signs both" }}
+{{- $advice = "This is safe only if the same CA signs the old and the new certificates" }}
 {{- else if contains "the l" (concat $lacks $needs | join " ") }}
-{{- $advice = "Keep inherited(…) of the description until the cluster has TLS" }}
+{{- $advice = "Keep inherited(…) in the description until the cluster uses TLS" }}
 {{- end }}
-{{- $harms = append $harms (list "encryption" $release.Name (printf "connections between pods from %s to %s. Pods before and after it do not let each other in, and brokers stop to take records. %s" (join ", " $lacks) (join ", " $needs) $advice)) }}
+{{- $harms = append $harms (list "encryption" $release.Name (printf "connections between pods would change from %s to %s. Old and new pods could not connect to each other, so brokers would stop accepting records. %s" (join ", " $lacks) (join ", " $needs) $advice)) }}
 {{- end }}
 {{- if and $old.broker (lt (int $new.replicas) (int $old.replicas)) }}
-{{- $instead := "move them away first" }}
+{{- $instead := "First move the replicas to the remaining brokers" }}
 [% if countIsValue %]
 {{- if eq "broker" (get $rendered.set.metadata.labels "app.kubernetes.io/component") }}
 {{- $count := sub $old.replicas $new.replicas }}
-{{- $instead = printf "first keep %sreplicaCount at %d, and set %sleavingBrokers to %d and %srebalancing to 50Mi: a Job then moves them away" $values (int $old.replicas) $values $count $values }}
+{{- $instead = printf "First keep %sreplicaCount at %d, and set %sleavingBrokers to %d and %srebalancing to 50Mi, so that a Job moves the replicas" $values (int $old.replicas) $values $count $values }}
 {{- $factor := get (include "[= prefix =].properties" $running.files | fromJson) "default.replication.factor" | default "1" | int }}
 {{- $brokers := 0 }}
 {{- range $.after }}
@@ -90,17 +90,17 @@ after by name, each with the files of its pods, their static volumes, NetworkPol
 {{- if $others.broker }}{{ $brokers = add $brokers $others.replicas }}{{ end }}
 {{- end }}
 {{- if lt (int $brokers) $factor }}
-{{- $instead = printf "keep %d brokers or more, since topics have %d copies. For fewer, first reduce those of all topics with kafka-reassign-partitions.sh" $factor $factor }}
+{{- $instead = printf "Keep at least %d brokers, because the replication factor is %d. To use fewer brokers, first reduce the replication factor of all topics with kafka-reassign-partitions.sh" $factor $factor }}
 {{- end }}
 {{- end }}
 {{- $stayed := dig "ids" list ($.emptied | default dict) | len | sub $old.replicas }}
 {{- if and $.root.Values.leavingBrokers (gt $stayed (sub $new.replicas $.root.Values.leavingBrokers)) }}
-{{- $refused = append $refused (printf "%s: with fewer brokers, %sleavingBrokers: %d would empty more of them. Set it to 0" $name $values (int64 $.root.Values.leavingBrokers)) }}
+{{- $refused = append $refused (printf "%s: after this scale-down, %sleavingBrokers=%d would move the replicas off even more brokers. Set it to 0" $name $values (int64 $.root.Values.leavingBrokers)) }}
 {{- end }}
 [% endif %]
 {{- with include "[= prefix =].held" (list $.emptied $old $new.replicas $release.Namespace $instead) }}
 {{- /* Accepted for this number only: values of an upgrade stay for the next. */}}
-{{- $harms = append $harms (list "fewer-brokers" $name (printf "from %d to %d brokers. Those that leave take their replicas along, of some partitions perhaps the only ones: %s" (int $old.replicas) (int $new.replicas) .) (printf ":%d" (int $new.replicas))) }}
+{{- $harms = append $harms (list "fewer-brokers" $name (printf "would scale down from %d to %d brokers. The replicas on the removed brokers would be lost, and some partitions may have no other replica. %s" (int $old.replicas) (int $new.replicas) .) (printf ":%d" (int $new.replicas))) }}
 {{- end }}
 {{- end }}
 {{- $unseen := list }}
@@ -123,21 +123,21 @@ after by name, each with the files of its pods, their static volumes, NetworkPol
 {{- end }}
 {{- end }}
 {{- if $unseen }}
-{{- $harms = append $harms (list "storage" $name (printf "new pods would not read what is in %s" (join ", nor in " $unseen))) }}
+{{- $harms = append $harms (list "storage" $name (printf "the new pods would not find the existing data in %s" (join " and in " $unseen))) }}
 {{- else if and $old.metadata $new.metadata (ne $old.metadata $new.metadata) }}
 {{- if has $old.metadata $new.data }}
-{{- $harms = append $harms (list "storage" $name (printf "metadata from %s to %s. Kafka finds the old log beside the records, and does not start" $old.metadata $new.metadata)) }}
+{{- $harms = append $harms (list "storage" $name (printf "the metadata log would move from %s to %s. Kafka would find the old log next to the records, and would not start" $old.metadata $new.metadata)) }}
 {{- else if $old.controller }}
-{{- $harms = append $harms (list "storage" $name (printf "metadata from %s to %s. Controllers start without it and their votes: once a majority did, no topic is known" $old.metadata $new.metadata)) }}
+{{- $harms = append $harms (list "storage" $name (printf "the metadata log would move from %s to %s. Controllers would start with an empty log. After a majority has restarted, Kafka would no longer find your topics" $old.metadata $new.metadata)) }}
 {{- end }}
 {{- end }}
 {{- with $moved }}
 {{- $volume := first . }}
 {{- $claim := $volume.spec.claimRef.name }}
-{{- $refused = append $refused (printf "%s: Kubernetes does not update the directory of a volume. Keep it, or change one at a time, and make volume and claim anew and empty before each upgrade: \"kubectl delete pv %s --wait=false && kubectl delete pvc %s -n %s --wait=false && kubectl delete pod %s%s -n %s\"" $name $volume.metadata.name $claim $release.Namespace $name (regexFind "-[0-9]+$" $claim) $release.Namespace) }}
+{{- $refused = append $refused (printf "%s: Kubernetes does not update the directory of a volume. Keep the directory, or change one volume per upgrade. Before each upgrade, delete the volume and its claim, so that the pod starts with an empty volume: \"kubectl delete pv %s --wait=false && kubectl delete pvc %s -n %s --wait=false && kubectl delete pod %s%s -n %s\"" $name $volume.metadata.name $claim $release.Namespace $name (regexFind "-[0-9]+$" $claim) $release.Namespace) }}
 {{- end }}
 {{- if and $old.version $new.version (semverCompare (printf "<%s.0" $old.version) (print $new.version ".0")) }}
-{{- $harms = append $harms (list "older-kafka" $release.Name (printf "from Kafka %s to %s, which does not start on metadata of a newer level" $old.version $new.version)) }}
+{{- $harms = append $harms (list "older-kafka" $release.Name (printf "would downgrade from Kafka %s to %s. An older Kafka does not start if the metadata version is newer than it supports" $old.version $new.version)) }}
 {{- end }}
 {{- $fields := list }}
 {{- $afterwards := list }}
@@ -146,13 +146,13 @@ after by name, each with the files of its pods, their static volumes, NetworkPol
 {{- if and (hasKey $before $field) (ne $value (get $before $field)) }}
 {{- $fields = append $fields $field }}
 {{- if hasPrefix "the size" $field }}
-{{- $afterwards = append $afterwards ". Claims that exist keep their size until you expand them" }}
+{{- $afterwards = append $afterwards ". Existing volume claims keep their size until you expand them" }}
 {{- else if hasPrefix "the StorageClass" $field }}
-{{- $afterwards = append $afterwards ". Only new claims get the StorageClass" }}
+{{- $afterwards = append $afterwards ". Only new volume claims use the new StorageClass" }}
 {{- else if eq "the service name" $field }}
-{{- $afterwards = append $afterwards (printf ". Keep the old Service until all pods have restarted: before, run \"kubectl annotate service -n %s %s helm.sh/resource-policy=keep\"" $release.Namespace (get $before $field)) }}
+{{- $afterwards = append $afterwards (printf ". The old Service must exist until all pods have restarted. To keep it, first run \"kubectl annotate service -n %s %s helm.sh/resource-policy=keep\"" $release.Namespace (get $before $field)) }}
 {{- else if and (eq "the list of claim templates" $field) (gt (len (splitList "," $value)) (len (splitList "," (get $before $field)))) }}
-{{- $afterwards = append $afterwards (printf ". Pods that run do not get the new volumes, and block the others: afterwards, delete %s-0 first, and each other pod when the one before is ready" $name) }}
+{{- $afterwards = append $afterwards (printf ". Running pods do not get the new volumes, and block the rolling update. After the upgrade, delete %s-0 first, then each further pod when the previous one is ready" $name) }}
 {{- end }}
 {{- end }}
 {{- end }}
@@ -165,10 +165,10 @@ after by name, each with the files of its pods, their static volumes, NetworkPol
 {{- $command = printf "%s && kubectl label pods -n %s -l %s --overwrite %s" $command $release.Namespace (include "[= prefix =].pairs" $labels | replace " " ",") (include "[= prefix =].pairs" $next) }}
 {{- $cluster := get $labels "app.kubernetes.io/instance" }}
 {{- if ne $cluster (get $next "app.kubernetes.io/instance") }}
-{{- $afterwards = append $afterwards (include "[= prefix =].keptName" (list $values $cluster) | print ". Or keep the name of the cluster: add ") }}
+{{- $afterwards = append $afterwards (include "[= prefix =].keptName" (list $values $cluster) | print ". Or, to keep the cluster's name, add ") }}
 {{- end }}
 {{- end }}
-{{- $refused = append $refused (printf "%s: Kubernetes does not update %s. Delete the set without its pods, then upgrade again: \"%s\"%s" $name (join " or " .) $command (uniq $afterwards | join "")) }}
+{{- $refused = append $refused (printf "%s: Kubernetes does not update %s. Delete the StatefulSet but not its pods with this command, then upgrade again: \"%s\"%s" $name (join " or " .) $command (uniq $afterwards | join "")) }}
 {{- end }}
 {{- end }}
 {{- end }}
@@ -179,13 +179,13 @@ after by name, each with the files of its pods, their static volumes, NetworkPol
 {{- if not (or (hasKey $.after $name) (and $left (has $component (list "controller" "zookeeper")))) }}
 {{- $old := include "[= prefix =].facts" $running | fromJson }}
 {{- if include "[= prefix =].held" (list $.emptied $old 0 $release.Namespace "") | or (not $old.broker) }}
-{{- $instead := "Keep its name, or move the replicas of its brokers away first" }}
+{{- $instead := "Keep its name, or first move its replicas to other brokers" }}
 {{- $cluster := dig "spec" "selector" "matchLabels" "app.kubernetes.io/instance" "" $running.set }}
 {{- $fullname := include "[= prefix =].fullname" $.root }}
 {{- if and $cluster (ne $cluster $fullname) (hasPrefix $cluster $name) (hasKey $.after (trimPrefix $cluster $name | print $fullname)) }}
-{{- $instead = printf "All names would begin with %s instead of %s. To keep them, add %s" $fullname $cluster (include "[= prefix =].keptName" (list $values $cluster)) }}
+{{- $instead = printf "All names would begin with %s instead of %s. To keep the current names, add %s" $fullname $cluster (include "[= prefix =].keptName" (list $values $cluster)) }}
 {{- end }}
-{{- $harms = append $harms (list "removed" $name (printf "the StatefulSet would be deleted, and no pod would read its claims. %s" $instead)) }}
+{{- $harms = append $harms (list "removed" $name (printf "the StatefulSet would be deleted, and no pod would use the data on its volume claims. %s" $instead)) }}
 {{- end }}
 {{- end }}
 {{- end }}
@@ -193,7 +193,7 @@ after by name, each with the files of its pods, their static volumes, NetworkPol
 {{- range $harms }}
 {{- $token := printf "%s:%s%s" (first .) (index . 1) (slice . 3 | join "") }}
 {{- if not (has $token ($.root.Values.acceptedChanges | default list)) }}
-{{- $problems = append $problems (printf "%s: %s. If you mean it, add %s to %sacceptedChanges" (index . 1) (index . 2) $token $values) }}
+{{- $problems = append $problems (printf "%s: %s. To make this change anyway, add %s to %sacceptedChanges" (index . 1) (index . 2) $token $values) }}
 {{- end }}
 {{- end }}
 {{- concat $problems $refused | uniq | toJson }}
@@ -211,13 +211,13 @@ which on they go; the namespace; what to do otherwise.
 {{- $holds = or $holds (not (has (index $old.ids $ordinal) $emptied.ids)) }}
 {{- end }}
 {{- if $holds }}
-{{- index . 4 | default "move them away first" }}
+{{- index . 4 | default "First move the replicas to the remaining brokers" }}
 {{- else if $emptied.gone }}
-{{- print "the Job that moved them away is gone, or another one has moved replicas since. Upgrade with the values of before: that starts a new one" }}
+{{- print "The Job that moved the replicas no longer exists, or another Job has moved replicas since. To start a new Job, upgrade with the previous values" }}
 {{- else if $emptied.failed }}
-{{- printf "the Job that moves them away has failed. See why with \"kubectl logs -n %s job/%s\", and upgrade again with the values of before: that starts a new one" (index . 3) $emptied.job }}
+{{- printf "The Job that moves the replicas has failed. Find the cause with \"kubectl logs -n %s job/%s\". To start a new Job, upgrade with the previous values" (index . 3) $emptied.job }}
 {{- else if not $emptied.complete }}
-{{- printf "the Job that moves them away is not complete. Upgrade again after \"kubectl wait -n %s job/%s --for=condition=complete --timeout=24h\"" (index . 3) $emptied.job }}
+{{- printf "The Job that moves the replicas is not complete. Wait for it with \"kubectl wait -n %s job/%s --for=condition=complete --timeout=24h\", then upgrade again" (index . 3) $emptied.job }}
 {{- end }}
 {{- end }}
 
@@ -263,9 +263,9 @@ files of its pods.
 {{- $from := keys $old.members | sortAlpha }}
 {{- $to := keys $new.members | sortAlpha }}
 {{- if eq (toJson $from) (toJson $to) }}
-{{- list "voters" $old.set (printf "members from %s to %s. While they restart one by one, those with old and new addresses do not find each other" (get $old.members (first $from)) (get $new.members (first $to))) | toJson }}
+{{- list "voters" $old.set (printf "the addresses of the quorum members would change, for example from %s to %s. During the restart, members with old and new addresses could not find each other" (get $old.members (first $from)) (get $new.members (first $to))) | toJson }}
 {{- else }}
-{{- list "voters" $old.set (printf "members from %s to %s. While they restart one by one, two majorities may decide at once: topics can be lost" (join ", " $from) (join ", " $to)) (ternary "" (len $to | printf ":%d") (eq (len $from) (len $to))) | toJson }}
+{{- list "voters" $old.set (printf "the quorum members would change from ids %s to ids %s. During the restart, two leaders could be elected, and topics could be lost" (join ", " $from) (join ", " $to)) (ternary "" (len $to | printf ":%d") (eq (len $from) (len $to))) | toJson }}
 {{- end }}
 {{- end }}
 
@@ -294,7 +294,7 @@ themselves. Argument: StatefulSets by name, each with the files of its pods.
 {{- /* Not the port: what pods use is compared below. */}}
 {{- $_ := set $members (regexFind "^[^@]*" .) (regexFind "[^@]*$" . | regexFind "^.*:" | trimSuffix ":") }}
 {{- end }}
-{{- $quorum = dict "kind" (ternary "dedicated controllers" "brokers that are controllers" (eq $roles "controller")) "set" $name "members" $members }}
+{{- $quorum = dict "kind" (ternary "dedicated controllers" "combined mode" (eq $roles "controller")) "set" $name "members" $members }}
 {{- else if not $quorum.kind }}
 {{- with get $settings "zookeeper.connect" }}
 {{- range regexReplaceAll "/.*" . "" | splitList "," }}
@@ -386,7 +386,7 @@ themselves. Argument: StatefulSets by name, each with the files of its pods.
 {{- $mount = . }}
 {{- end }}
 {{- end }}
-{{- printf "%s of %s" (clean (print "/" (default "" $mount.subPath) "/" (trimPrefix $mount.mountPath $path))) (get $volumes $mount.name | default "the container") }}
+{{- printf "%s on %s" (clean (print "/" (default "" $mount.subPath) "/" (trimPrefix $mount.mountPath $path))) (get $volumes $mount.name | default "the container") }}
 {{- end }}
 
 {{- /* The directory of a static volume, and its node. */}}
@@ -394,7 +394,7 @@ themselves. Argument: StatefulSets by name, each with the files of its pods.
 {{- print "directory " (dig "spec" "hostPath" "path" "" .) (dig "spec" "local" "path" "" .) }}
 {{- range dig "spec" "nodeAffinity" "required" "nodeSelectorTerms" list . }}
 {{- range .matchExpressions }}
-{{- print " of node " (join ", " .values) }}
+{{- print " on node " (join ", " .values) }}
 {{- end }}
 {{- end }}
 {{- end }}

@@ -6,24 +6,24 @@
 {{ . }}
 {{- end }}
 {{- if hasPrefix "svc." .Values.clusterDomain }}
-clusterDomain: begins with svc, which the names of services have already: no pod would find another. Leave that out
+clusterDomain: begins with svc, which Service names already contain, so pods could not find each other. Remove the leading "svc."
 {{- end }}
 {{- $statefulSets := include "[= prefix =].statefulSets" . | splitList "\n" }}
 {{- range $object := .Values.extraObjects }}
 {{- $target := (($object.spec).scaleTargetRef) | default dict }}
 {{- if and (eq (get $target "kind" | toString) "StatefulSet") (has (get $target "name") $statefulSets) }}
-extraObjects: {{ $object.kind }} {{ $object.metadata.name }} scales {{ $target.name }}, and would stop pods whose data nobody has moved. Remove it, and change the number of pods as README.md says
+extraObjects: {{ $object.kind }} {{ $object.metadata.name }} scales {{ $target.name }}, and would stop pods without moving their data. Remove it. To change the number of pods, see the chart's README.md
 {{- end }}
 {{- end }}
 {{- if and .Chart.IsRoot (eq (get .Values "enabled" | toString) "false") }}
-enabled: false leaves this chart out of an umbrella chart only, and would install everything here. Remove it; helm uninstall removes a release
+enabled: false works only in an umbrella chart. Here, Helm would still install everything. Remove the value. To remove a release, use helm uninstall
 {{- end }}
 {{- $name := include "[= prefix =].fullname" . }}
 {{- $source := ternary "release name" "release name and alias" .Chart.IsRoot }}
 {{- $override := include "[= prefix =].valuesPath" . | printf "%sfullnameOverride" }}
 {{- if not (regexMatch "^[a-z]([a-z0-9-]*[a-z0-9])?$" $name) }}
 {{- $example := ternary "" (kebabcase $name | printf ", e.g. to %s") .Chart.IsRoot }}
-{{ $source }}: {{ printf "%q" $name }} is no DNS label. Use lower-case letters, digits and "-", first a letter; or set {{ $override }}{{ $example }}
+{{ $source }}: {{ printf "%q" $name }} is not a valid DNS label. Use lower-case letters, digits and "-", starting with a letter, or set {{ $override }}{{ $example }}
 {{- end }}
 {{- $longest := [= longestName =] }}
 [% if longestName > longestWithTopics %]
@@ -38,7 +38,7 @@ enabled: false leaves this chart out of an umbrella chart only, and would instal
 {{- $source = $override }}
 {{- $way = "" }}
 {{- end }}
-{{ $source }}: {{ printf "%q" $name }} has {{ len $name }} characters, and names made of it would be too long. Use at most {{ $longest }}{{ $way }}
+{{ $source }}: {{ printf "%q" $name }} has {{ len $name }} characters, so the names derived from it would be too long. Use at most {{ $longest }}{{ $way }}
 {{- end }}
 {{- $count := [= facts.brokerCount() =] }}
 {{- range $key := list[% for key in factors %] "[= key =]"[% endfor %] }}
@@ -55,23 +55,23 @@ config.{{ $key }}: {{ $factor }} exceeds the number of brokers, {{ $count }}. Us
 {{- $factor := include "[= prefix =].replicationFactor" (list $ (index $pair 1)) | include "[= prefix =].whole" | int }}
 {{- $minimum := include "[= prefix =].minInsyncReplicas" (list $ (index $pair 0) (index $pair 1)) | include "[= prefix =].whole" | int }}
 {{- if and (gt $factor 0) (gt $minimum 1) (ge $minimum $factor) }}
-config.{{ index $pair 0 }}: {{ $minimum }} leaves no copy to lose of {{ index $pair 1 }}, {{ $factor }}. Use less
+config.{{ index $pair 0 }}: {{ $minimum }} is not less than {{ index $pair 1 }}, which is {{ $factor }}, so writes with acks=all fail while a broker is down. Use a lower number
 {{- end }}
 {{- end }}
 {{- $image := printf "%s:%s" .Values.image.repository (.Values.image.tag | default "") }}
 {{- if and (regexMatch "[= anyKafka =]" $image) (not (regexMatch "[= sameKafka =]" $image)) }}
-image.tag: {{ $image }} has another version of Kafka than this chart, [= cluster.version() =], whose files it does not understand. Render a chart for that version
+image.tag: {{ $image }} cannot read the configuration files of this chart, which is for Kafka [= cluster.version() =]. Generate a chart for the image's Kafka version
 {{- end }}
 [% if otherLayout %]
 {{- if regexMatch "[= otherLayout =]" .Values.image.repository }}
-image.repository: {{ .Values.image.repository }} has Kafka in other folders than this chart expects. Use apache/kafka, or render a chart for that image
+image.repository: {{ .Values.image.repository }} does not have Kafka in the directories that this chart expects. Use apache/kafka, or generate a chart for that image
 {{- end }}
 [% endif %]
 {{- $config := include "[= prefix =].config" . | fromJson }}
 {{- include "[= prefix =].settingProblems" (list . "config" $config $config) }}
 {{- $copies := print (get $config "remote.log.metadata.manager.impl.prefix" | default "rlmm.config.") "remote.log.metadata.topic.replication.factor" }}
 {{- if and (eq (get $config "[= tieredStorage =]") "true") (gt (get $config $copies | include "[= prefix =].whole" | int) $count) }}
-config.{{ $copies }}: {{ get $config $copies }} exceeds the number of brokers, {{ $count }}, and Kafka cannot make its list of remote segments. Use at most {{ $count }}, or remove it
+config.{{ $copies }}: {{ get $config $copies }} exceeds the number of brokers, {{ $count }}, so Kafka cannot create the topic that lists remote segments. Use at most {{ $count }}, or remove it
 {{- end }}
 [% for pods in withoutPlugins %]
 {{- if and [= "" if plugin.mounted else '(get (.Values.env | default dict) "CLASSPATH" | default "" | trim) ' =](regexMatch "[= plugin.image =]" [= pods.repository =]) }}
@@ -90,23 +90,23 @@ config.{{ $copies }}: {{ get $config $copies }} exceeds the number of brokers, {
 {{- include "[= prefix =].capacityProblems" (list . "config, for the pool [= pool.name =]" $all "[= pool.capacity =]") }}
 [% endif %]
 {{- if lt [= pool.heap =] (include "[= prefix =].leastHeap" $all | int) }}
-config.log.cleaner.dedupe.buffer.size: is more than the heap of the pool [= pool.name =] holds, [= pool.heap =]Mi. Use less
+config.log.cleaner.dedupe.buffer.size: does not fit into the heap of the pool [= pool.name =], which is [= pool.heap =]Mi. Use a smaller buffer
 {{- end }}
 [% endfor %]
 {{- range $path, $texts := dict "config" $config "env" (.Values.env | default dict) }}
 {{- range $key, $text := $texts }}
 {{- if and (regexMatch $secret $text) (not (regexMatch "^[$][{][^{}]*[}]$" $text)) }}
-{{ $path }}.{{ $key }}: looks like a secret, and everybody who reads the release sees it. Put it into a Secret, and name that in envFromSecrets or in a reference for a config provider
+{{ $path }}.{{ $key }}: looks like a secret, and anyone who can read the release would see it. Store it in a Kubernetes Secret, and use envFromSecrets or a config provider reference
 {{- end }}
 {{- end }}
 {{- end }}
 {{- range $name, $text := .Values.env }}
 {{- if regexMatch "[= agentOption =]" $text }}
-env.{{ $name }}: starts an agent in every JVM of the pod, also in those of probes, which then fail. Add it to the description, as jvmOption
+env.{{ $name }}: starts an agent in every JVM of the pod, so the probes would fail. Add the agent to the description with jvmOption
 {{- else if regexMatch "[= heapOption =]" $text }}
-env.{{ $name }}: sets the heap of every JVM of the pod, whatever the memory is. Use heap
+env.{{ $name }}: sets the heap of every JVM of the pod, regardless of the memory limit. Use the chart value heap instead
 {{- else if regexMatch "[= collectorOption =]" $text }}
-env.{{ $name }}: chooses a garbage collector in every JVM of the pod, also in those of probes, which have another one and then fail. Set it in the description, with garbageCollector
+env.{{ $name }}: chooses a garbage collector for every JVM of the pod. The probes use a different collector, and would fail. Use garbageCollector in the description instead
 {{- end }}
 {{- end }}
 {{- range $path, $annotations := dict "commonAnnotations" .Values.commonAnnotations "podAnnotations" .Values.podAnnotations "service.annotations" .Values.service.annotations "serviceAccount.annotations" .Values.serviceAccount.annotations[% for listener in listeners %][% if listener.access == "LoadBalancers" %] "listeners.[= listener.name =].annotations" .Values.listeners.[= listener.name =].annotations[% endif %][% endfor %] }}
@@ -114,17 +114,17 @@ env.{{ $name }}: chooses a garbage collector in every JVM of the pod, also in th
 {{- range $key, $text := $annotations }}
 {{- $bytes = add $bytes (len $key) (len $text) }}
 {{- if regexMatch $secret $text }}
-{{ $path }}.{{ $key }}: looks like a secret, and everybody who may see the object reads it. Leave it out
+{{ $path }}.{{ $key }}: looks like a secret, and anyone who can read the object would see it. Remove the annotation
 {{- end }}
 {{- end }}
 {{- if gt $bytes [= mostAnnotations =] }}
-{{ $path }}: have {{ $bytes }} bytes, and Kubernetes takes at most [= mostAnnotations =] of an object. Use less
+{{ $path }}: contain {{ $bytes }} bytes, but Kubernetes allows at most [= mostAnnotations =] per object. Shorten or remove annotations
 {{- end }}
 {{- end }}
 {{- range $pair := list (list "podLabels" .Values.podLabels .Values.commonLabels) (list "service.annotations" .Values.service.annotations .Values.commonAnnotations)[% for listener in listeners %][% if listener.access == "LoadBalancers" %] (list "listeners.[= listener.name =].annotations" .Values.listeners.[= listener.name =].annotations .Values.commonAnnotations)[% endif %][% endfor %] (list "serviceAccount.annotations" .Values.serviceAccount.annotations .Values.commonAnnotations) }}
 {{- range $key, $value := index $pair 1 }}
 {{- if hasKey (index $pair 2 | default dict) $key }}
-{{ first $pair }}: {{ $key }} is on all objects already. Say it in one of the two places
+{{ first $pair }}: {{ $key }} is already set for all objects, in commonLabels or commonAnnotations. Set it in only one place
 {{- end }}
 {{- end }}
 {{- end }}
@@ -133,7 +133,7 @@ env.{{ $name }}: chooses a garbage collector in every JVM of the pod, also in th
 {{- range $name := list[% for name in globals %] "[= name =]"[% endfor %] }}
 {{- $isNear := ternary (hasPrefix (trunc (sub (len $name) 3 | int) $name | lower) (lower $key)) (eq (lower $key) (lower $name)) $.Chart.IsRoot }}
 {{- if and $isNear (ne $key $name) (not (get $.Values.global $name)) }}
-global.{{ $key }}: is not read. Write global.{{ $name }}
+global.{{ $key }}: is ignored by this chart. Use global.{{ $name }}
 {{- end }}
 {{- end }}
 {{- end }}
@@ -146,30 +146,30 @@ global.{{ $key }}: is not read. Write global.{{ $name }}
 [% else %]
 {{- if and (not $.Values.networkPolicy.enabled) (ne (toJson .) `[{"podSelector":{}}]`) }}
 [% endif %]
-listeners.[= listener.name =].peers: have no effect without NetworkPolicies, and everyone could connect. Set them to [], or networkPolicy.enabled
+listeners.[= listener.name =].peers: have no effect without NetworkPolicies, so anyone could connect. Set networkPolicy.enabled to true, or set the peers to []
 {{- end }}
 {{- end }}
 [% if listener.access == "Gateway" %]
 {{- if toJson .Values.listeners.[= listener.name =].peers | contains `"ipBlock"` }}
-listeners.[= listener.name =].peers: name addresses of clients, and NetworkPolicies see the Gateway's pods. Name its namespace
+listeners.[= listener.name =].peers: contain an ipBlock, but NetworkPolicies see only the Gateway's pods, not the client addresses. Select the Gateway's namespace instead
 {{- end }}
 [% endif %]
 [% endfor %]
 [% for companion in companions %]
 {{- if and .Values.[= companion =].enabled .Values.[= companion =].peers (not .Values.networkPolicy.enabled) }}
-[= companion =].peers: have no effect without NetworkPolicies, and everyone could connect. Set them to [], or networkPolicy.enabled
+[= companion =].peers: have no effect without NetworkPolicies, so anyone could connect. Set networkPolicy.enabled to true, or set the peers to []
 {{- end }}
 [% endfor %]
 [% if layout.hasAcls() and layout.zooKeeper().isPresent() %]
 {{- if not .Values.networkPolicy.enabled }}
-networkPolicy.enabled: NetworkPolicies are what keeps others from ZooKeeper, and whoever reaches it writes ACLs for themselves. Set it to true
+networkPolicy.enabled: is false, but only NetworkPolicies protect ZooKeeper. Anyone who can connect to ZooKeeper can change the ACLs. Set it to true
 {{- end }}
 [% endif %]
 [% for listener in listeners %]
 [% if listener.access == "NodePorts" %]
 {{- $last := sub (add .Values.listeners.[= listener.name =].firstNodePort $count) 1 }}
 {{- if gt $last 32767 }}
-listeners.[= listener.name =].firstNodePort: makes node ports up to {{ $last }} for {{ $count }} brokers, and Kubernetes has them up to 32767. Use less
+listeners.[= listener.name =].firstNodePort: {{ $count }} brokers would need node ports up to {{ $last }}, but the highest node port is 32767. Use a lower port
 {{- end }}
 [% endif %]
 [% for other in listeners %]
@@ -177,12 +177,12 @@ listeners.[= listener.name =].firstNodePort: makes node ports up to {{ $last }} 
 [% if listener.access == "NodePorts" and other.access == "NodePorts" %]
 {{- $apart := sub .Values.listeners.[= other.name =].firstNodePort .Values.listeners.[= listener.name =].firstNodePort }}
 {{- if and (lt $apart $count) (gt $apart (sub 0 $count)) }}
-listeners.[= other.name =].firstNodePort: makes node ports that the listener [= listener.name =] has, too. Leave more room
+listeners.[= other.name =].firstNodePort: the node ports overlap with those of the listener [= listener.name =]. Choose first ports that are at least {{ $count }} apart
 {{- end }}
 [% endif %]
 [% if listener.access in ["LoadBalancers", "Gateway"] and other.access in ["LoadBalancers", "Gateway"] %]
 {{- if eq .Values.listeners.[= other.name =].domain .Values.listeners.[= listener.name =].domain }}
-listeners.[= other.name =].domain: is that of the listener [= listener.name =], too, and its names lead elsewhere. Use another one
+listeners.[= other.name =].domain: is also the domain of the listener [= listener.name =], but the two listeners need separate DNS names. Use a different domain
 {{- end }}
 [% endif %]
 [% endif %]
@@ -190,15 +190,15 @@ listeners.[= other.name =].domain: is that of the listener [= listener.name =], 
 [% endfor %]
 [% for class in storageClasses %]
 {{- if and .Values.storageClass.create (not (eq "[= class.name =]"[% for value in class.referring %] [= value =][% endfor %])) }}
-storageClass.create: has no effect for [= class.name =], since no claim refers to it. Set storageClass.create to false
+storageClass.create: has no effect for [= class.name =], because no volume claim uses that StorageClass. Set storageClass.create to false
 {{- end }}
 [% endfor %]
 [% for image in images %]
 {{- if and (eq .Values.[= image.path =].tag "latest") (not .Values.[= image.path =].digest) }}
-[= image.path =].tag: latest may differ between two pods of one cluster. Use a version, or a digest
+[= image.path =].tag: latest can change between two pods of one cluster. Use a version tag or a digest
 {{- end }}
 {{- if regexMatch "[= image.otherProduct =]" .Values.[= image.path =].repository }}
-[= image.path =].repository: {{ .Values.[= image.path =].repository }} has another program than these pods run. Use another image
+[= image.path =].repository: {{ .Values.[= image.path =].repository }} contains a different program than these pods run. Use an image of the right program
 {{- end }}
 [% endfor %]
 [% for group in groups %]
@@ -207,13 +207,13 @@ storageClass.create: has no effect for [= class.name =], since no claim refers t
 {{- $memory := include "[= prefix =].bytes" $limit | int64 }}
 {{- with .resources.requests.memory }}
 {{- if ne $memory (include "[= prefix =].bytes" . | int64) }}
-[= group.path =]resources.requests.memory: {{ . }} differs from the limit, {{ $limit }}, and Kafka uses all that it gets. Take it out, or set both alike
+[= group.path =]resources.requests.memory: {{ . }} differs from the limit, {{ $limit }}, but Kafka uses all the memory that it gets. Remove the request, or set it to the limit
 {{- end }}
 {{- end }}
 {{- with .storage }}
 {{- with .size }}
 {{- if lt (include "[= prefix =].bytes" . | int64) 10485760 }}
-[= group.path =]storage.size: {{ . }} is too little for any log. Use at least 10Mi
+[= group.path =]storage.size: {{ . }} is too small to store a log. Use at least 10Mi
 {{- end }}
 {{- end }}
 {{- end }}
@@ -241,32 +241,32 @@ storageClass.create: has no effect for [= class.name =], since no claim refers t
 [% endif %]
 [% if group.inMemory %]
 {{- if le $beside [= group.inMemory =] }}
-[= group.path =]resources.limits.memory: {{ $limit }} leaves {{ max 0 $beside }}Mi beside the heap, too little for the data in memory, [= group.inMemory =]Mi. Use more
+[= group.path =]resources.limits.memory: {{ $limit }} leaves {{ max 0 $beside }}Mi outside the heap, too little for the in-memory volumes of [= group.inMemory =]Mi. Raise the limit
 {{- end }}
 [% endif %]
 [% if group.kafka %]
 {{- if and (lt $beside [= group.beside =]) (ge $memory 268435456) }}
-[= group.path =]resources.limits.memory: {{ $limit }} leaves {{ max 0 $beside }}Mi beside the heap, too little for the JVM and for the tools that probes run. Use more, for at least [= group.beside =]Mi
+[= group.path =]resources.limits.memory: {{ $limit }} leaves {{ max 0 $beside }}Mi outside the heap, but the JVM and the probes need at least [= group.beside =]Mi. Raise the limit
 {{- end }}
 [% endif %]
 [% if group.heapPercent < 25 %]
 {{- $share := include "[= prefix =].heap" (list . [= group.heapPercent =]) | int64 }}
 {{- if and (not .heap) (lt $share 64) }}
-[= group.path =]resources.limits.memory: {{ $limit }} leaves a heap of {{ $share }}Mi, [= group.heapPercent =] percent. Use more, for a heap of at least 64Mi
+[= group.path =]resources.limits.memory: {{ $limit }} results in a heap of only {{ $share }}Mi ([= group.heapPercent =] percent). Raise the limit, so that the heap is at least 64Mi
 {{- end }}
 [% endif %]
 [% if group.broker %]
 {{- $start := include "[= prefix =].heap" (list . [= group.heapPercent =]) | int64 }}
 {{- if and (ge $start 64) (lt $start $least) }}
-[= group.path =]heap: {{ $start }}Mi is too little for a broker to start, whose log cleaner alone takes {{ sub $least 64 }}Mi (log.cleaner.dedupe.buffer.size). Use at least {{ $least }}Mi
+[= group.path =]heap: {{ $start }}Mi is too little for a broker to start. The log cleaner alone needs {{ sub $least 64 }}Mi (log.cleaner.dedupe.buffer.size). Use at least {{ $least }}Mi
 {{- end }}
 [% endif %]
 [% if group.cpuLimit %]
 {{- if gt (include "[= prefix =].millis" .resources.requests.cpu | int64) 256000 }}
-[= group.path =]resources.requests.cpu: {{ .resources.requests.cpu }} cores are more than any pod of a cluster can use. Write e.g. 500m
+[= group.path =]resources.requests.cpu: {{ .resources.requests.cpu }} cores are more than a pod can use. For millicores, add an m, as in 500m
 {{- end }}
 {{- if and .resources.limits.cpu (lt (include "[= prefix =].millis" .resources.limits.cpu | int64) (include "[= prefix =].millis" .resources.requests.cpu | int64)) }}
-[= group.path =]resources.limits.cpu: {{ .resources.limits.cpu }} is less than the request, {{ .resources.requests.cpu }}. Use more
+[= group.path =]resources.limits.cpu: {{ .resources.limits.cpu }} is less than the request, {{ .resources.requests.cpu }}. Raise the limit, or lower the request
 {{- end }}
 [% endif %]
 [% if group.heap %]
@@ -277,11 +277,11 @@ storageClass.create: has no effect for [= class.name =], since no claim refers t
 {{- $heap := include "[= prefix =].bytes" (default "0" .heap) | int64 }}
 [% if group.kafka %]
 {{- if gt (div $heap 1048576) (div $memory 2097152) }}
-[= group.path =]heap: {{ $typed }} is more than half of the memory, {{ $limit }}, and leaves too little for the page cache. Use less, or more memory
+[= group.path =]heap: {{ $typed }} is more than half of the memory, {{ $limit }}, and leaves too little for the page cache. Use a smaller heap, or raise the memory limit
 {{- end }}
 [% else %]
 {{- if ge $heap $memory }}
-[= group.path =]heap: {{ $typed }} does not fit into the memory, {{ $limit }}. Use less, or more memory
+[= group.path =]heap: {{ $typed }} does not fit into the memory, {{ $limit }}. Use a smaller heap, or raise the memory limit
 {{- end }}
 [% endif %]
 [% endif %]

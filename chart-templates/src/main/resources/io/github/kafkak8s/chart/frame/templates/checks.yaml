@@ -2,7 +2,7 @@
 {{- /* Renders nothing, but stops Helm with all problems. */}}
 {{- define "[= prefix =].digest" }}[= digest =]{{ end }}
 {{- if ne (include "[= prefix =].digest" .) "[= digest =]" }}
-{{- fail "1 problem(s)\n  chart [= name =]: this umbrella chart has another one of that name, with other templates, and Helm would mix them. Give one of the two descriptions another name; fullnameOverride keeps that of a cluster that runs." }}
+{{- fail "1 problem(s)\n  chart [= name =]: the umbrella chart contains a different chart with the same name, and Helm would mix up their templates. Rename one of the two descriptions. To keep the name of a running cluster, set fullnameOverride." }}
 {{- end }}
 {{- $problems := include "[= prefix =].problems" . | splitList "\n" | compact }}
 {{- if .Release.IsUpgrade }}

@@ -25,7 +25,7 @@ public final class ConfigSchema {
 
     static final String REFERENCE = "|^\\$\\{[A-Za-z0-9_-]+:([ -\\[\\]-z|~]|\\\\\\\\|\\\\u[0-9a-f]{4})+}$";
 
-    private static final String LINE = "one line as in server.properties";
+    private static final String LINE = "a single line, as in server.properties";
 
     private ConfigSchema() {}
 
@@ -45,7 +45,8 @@ public final class ConfigSchema {
         });
         properties.put(
                 EffectiveConfig.LOG_DIRS,
-                Schemas.never("set in the description: with another folder, brokers start without their records"));
+                Schemas.never(
+                        "set in the Java description: with a different directory, brokers start without their records"));
         properties.computeIfPresent("cordoned.log.dirs", (key, any) -> folders(layout));
         Map<String, Object> prefixed = new LinkedHashMap<>();
         SettableKeys.patterns(layout).forEach(pattern -> prefixed.put(pattern, Schemas.reference("any")));
@@ -54,13 +55,13 @@ public final class ConfigSchema {
         prefixed.put(
                 "^rlmm\\.config\\.remote\\.log\\.metadata\\.topic\\.num\\.partitions$",
                 Schemas.never(
-                        "set in the description: with another number, brokers do not find what is in remote storage"));
+                        "set in the Java description: with a different number, brokers cannot find their data in remote storage"));
         prefixed.put(
                 SecurityKeys.refused(layout),
                 Schemas.never(
                         layout.hasCertificates()
-                                ? "set in the description"
-                                : "without effect: no listener has TLS or a login"));
+                                ? "set in the Java description"
+                                : "left out: it has no effect, because no listener uses TLS or authentication"));
         properties.replaceAll((key, schema) -> Schemas.orNull(schema));
         Map<String, Object> schema = Schemas.closed(properties);
         schema.put("patternProperties", prefixed);
@@ -77,7 +78,7 @@ public final class ConfigSchema {
                 .map(path -> path.strip().replaceAll("[^A-Za-z0-9/_-]", "\\\\$0"))
                 .collect(Collectors.joining("|", "(", ")"));
         return Schemas.pattern(
-                "^([*]|" + folder + "( *, *" + folder + ")*)?$" + REFERENCE, "folders of log.dirs, or *");
+                "^([*]|" + folder + "( *, *" + folder + ")*)?$" + REFERENCE, "directories from log.dirs, or *");
     }
 
     /** The settings of a topic, for one Kafka version. */
@@ -92,7 +93,7 @@ public final class ConfigSchema {
         Map<String, Object> decimal = Schemas.pattern(
                 "^[+-]?([0-9]{1,19}[.]?[0-9]{0,19}|[.][0-9]{1,19})([Ee][+-]?[0-9]{1,3})?$" + REFERENCE, "a number");
         Map<String, Object> secret =
-                Schemas.pattern(REFERENCE.substring(1), "a reference for a config provider: ${file:/path:key}");
+                Schemas.pattern(REFERENCE.substring(1), "a config provider reference such as ${file:/path:key}");
         Map<String, Object> any = Schemas.pattern("^(" + ESCAPED + ")?$", LINE);
         any.put("type", List.of("string", "number", "boolean"));
         Map<String, Object> definitions = Schemas.ordered(
@@ -119,7 +120,7 @@ public final class ConfigSchema {
             String more = setting.type().equals("LIST") ? "( *, *" + words + ")*" : "";
             return Schemas.pattern(
                     "^" + (setting.isOptional() ? "(" + words + more + ")?" : words + more) + "$" + REFERENCE,
-                    (more.isEmpty() ? "one of " : "some of ") + String.join(", ", setting.choices()));
+                    (more.isEmpty() ? "one of " : "one or more of ") + String.join(", ", setting.choices()));
         }
         return switch (setting.type()) {
             case "BOOLEAN" -> setting.patterns().isEmpty() ? Schemas.reference("flag") : flag(setting.patterns());

@@ -10,28 +10,29 @@ public final class OtherNames {
     /** The successors, some with an example. Controllers and ZooKeeper have these values in sections of their own. */
     private static final Map<String, String> RENAMED = new TreeMap<>(Map.ofEntries(
             Map.entry("configurationOverrides", "config"),
-            Map.entry("extraConfig", "config, a map: config: {num.partitions: 6}"),
+            Map.entry("extraConfig", "config, which is a map such as {num.partitions: 6}"),
             Map.entry("extraDeploy", "extraObjects"),
-            Map.entry("extraEnvVars", "env, a map: env: {TZ: Etc/UTC}"),
-            Map.entry("extraEnvVarsSecret", "envFromSecrets, a list"),
-            Map.entry("heapOpts", "heap, a size: heap: 4Gi"),
+            Map.entry("extraEnvVars", "env, which is a map such as {TZ: Etc/UTC}"),
+            Map.entry("extraEnvVarsSecret", "envFromSecrets, which is a list"),
+            Map.entry("heapOpts", "heap, which is a size such as 4Gi"),
             Map.entry("image.pullSecrets", "imagePullSecrets"),
             Map.entry("loglevel", "logLevel"),
             Map.entry("nameOverride", "fullnameOverride"),
             Map.entry("pdb", "podDisruptionBudget"),
             Map.entry("persistence", "storage"),
-            Map.entry("podAntiAffinityPreset", "podAntiAffinity: required, preferred or none"),
-            Map.entry("provisioning", "topics, a list: topics: [{name: orders, partitions: 6}]"),
+            Map.entry("podAntiAffinityPreset", "podAntiAffinity, which is one of required, preferred or none"),
+            Map.entry("provisioning", "topics, which is a list such as [{name: orders, partitions: 6}]"),
             Map.entry("replicas", "replicaCount"),
             Map.entry("resourcesPreset", "resources"),
             Map.entry("storage.storageClass", "storage.className"),
             Map.entry("storage.storageClassName", "storage.className"),
             Map.entry("storageClass", "storage.className"),
-            Map.entry("topologySpreadConstraints", "topologySpread: true or false")));
+            Map.entry("topologySpreadConstraints", "topologySpread, which is true or false")));
 
     private static final String FIXED =
-            "fixed in this chart, as README.md says: change the description and render it again";
-    private static final String ON_OPENSHIFT = "fixed in this chart. On OpenShift, set openshift: true";
+            "left out: this is fixed in the chart (see its README.md). Change the Java description, and generate the chart again";
+    private static final String ON_OPENSHIFT =
+            "left out: the security context is fixed in the chart. On OpenShift, set openshift to true";
     private static final List<String> WITHOUT_VALUE = List.of(
             "auth",
             "broker",
@@ -61,11 +62,11 @@ public final class OtherNames {
         boolean isForOpenShift = find(root, "openshift") != null;
         for (String other : WITHOUT_VALUE) {
             String reason = other.equals("broker")
-                    ? "left out: write e.g. resources, not broker.resources"
+                    ? "left out: broker values are at the top level. For example, use resources instead of broker.resources"
                     : isForOpenShift && other.endsWith("SecurityContext") ? ON_OPENSHIFT : FIXED;
             refuse(root, other, Schemas.never(reason));
         }
-        String moved = "moved to the peers of each of the listeners: set this to null";
+        String moved = "moved to listeners.NAME.peers, for each listener. Set this value to null";
         refuse(root, "networkPolicy.clientPeers", Schemas.ordered("enum", Arrays.asList(moved, null)));
     }
 

@@ -20,7 +20,7 @@ public final class Schemas {
             + "(Gi|G)|[1-9][0-9]{0,5}" + DECIMALS + "(Ti|T)|[1-9][0-9]{0,2}" + DECIMALS
             + "(Pi|P)|0?[.]0{0,8}[1-9][0-9]{0,8}([KMGTP]i|[kMGTP])";
 
-    private static final String SIZE_SAYS = "a number and Ki, Mi, Gi, Ti, k, M, G or T, e.g. 8Gi";
+    private static final String SIZE_SAYS = "a number with the unit Ki, Mi, Gi, Ti, k, M, G or T, such as 8Gi";
 
     /** A Kubernetes quantity of bytes with a unit. */
     public static final Map<String, Object> SIZE = pattern("^(" + QUANTITY + ")$", SIZE_SAYS);
@@ -33,13 +33,16 @@ public final class Schemas {
     private static final String CORES =
             "[1-9][0-9]{0,8}m?|[1-9][0-9]{0,3}[.][0-9]{1,3}|0?[.]([1-9][0-9]{0,2}|0[1-9][0-9]?|00[1-9])";
 
-    private static final String CORES_SAY = "cores or thousandths of a core: 2, 0.5 or 500m";
+    private static final String CORES_SAY = "cores or millicores, such as 2, 0.5 or 500m";
     public static final Map<String, Object> CPU = or("number", 0.001, 1000, pattern("^(" + CORES + ")$", CORES_SAY));
     public static final Map<String, Object> OPTIONAL_CPU =
             or("number", 0.001, 1000, pattern("^(" + CORES + ")?$", CORES_SAY));
     public static final Map<String, Object> TEXT = ordered("type", "string");
 
-    private static final String DESCRIBED = "set in the description";
+    /** Why a key is refused, after Helm's "value must be". */
+    public static final String SET_BY_CHART = "left out: the chart sets it";
+
+    private static final String DESCRIBED = "left out: it is set in the Java description";
 
     private static final String LABEL_VALUE = "^(" + Grammar.LABEL_NAME + ")?$";
     private static final String LABEL_KEY = "(" + Grammar.SUBDOMAIN + "/)?" + Grammar.LABEL_NAME;
@@ -49,7 +52,7 @@ public final class Schemas {
 
     /** A DNS name that is no address. */
     public static final Map<String, Object> HOST =
-            pattern("^" + Grammar.HOST + "$", "a DNS name, whose last part begins with a letter");
+            pattern("^" + Grammar.HOST + "$", "a DNS name whose last part begins with a letter");
 
     /** Where clients without TLS connect. */
     public static final Map<String, Object> ADDRESS =
@@ -60,7 +63,7 @@ public final class Schemas {
             "^(" + Grammar.HOST + "|" + Grammar.IPV4 + "|" + Grammar.IPV6 + ")$", "a DNS name or an IP address");
 
     public static final Map<String, Object> OPTIONAL_DNS_NAME =
-            pattern("^(" + Grammar.SUBDOMAIN + ")?$", "a DNS name, or nothing");
+            pattern("^(" + Grammar.SUBDOMAIN + ")?$", "a DNS name, or empty");
 
     private Schemas() {}
 
@@ -117,7 +120,7 @@ public final class Schemas {
 
     /** Labels by key; those of the generator, and some of the description, cannot be replaced. */
     public static Map<String, Object> labels(Set<String> described) {
-        return withoutDescribed(described, without(MetadataRules.OWN_LABELS, "written by the chart", selector()));
+        return withoutDescribed(described, without(MetadataRules.OWN_LABELS, SET_BY_CHART, selector()));
     }
 
     /** Labels of other objects, which may be anybody's. */
@@ -129,7 +132,7 @@ public final class Schemas {
     public static Map<String, Object> anyAnnotations() {
         return without(
                 MetadataRules.HOOKS,
-                "left out: Helm or Argo CD would delete the object as a hook",
+                "left out: Helm or Argo CD would treat the object as a hook, and delete it",
                 texts("^" + LABEL_KEY + "$", TEXT));
     }
 
@@ -160,7 +163,7 @@ public final class Schemas {
     }
 
     public static Map<String, Object> labelKey() {
-        return pattern("^" + LABEL_KEY + "$", "a key of a label, e.g. example.com/team");
+        return pattern("^" + LABEL_KEY + "$", "a label key such as example.com/team");
     }
 
     /** What the description says is allowed, whatever the pattern. */
@@ -192,7 +195,8 @@ public final class Schemas {
     /** Names of Secrets, each alone or as a pod has it. */
     public static Map<String, Object> secretNames() {
         Map<String, Object> item = closed(ordered("name", DNS_NAME), "name");
-        item.putAll(pattern((String) DNS_NAME.get("pattern"), "e.g. - name: registry"));
+        item.putAll(
+                pattern((String) DNS_NAME.get("pattern"), "the name of a Secret, or a map such as {name: registry}"));
         item.put("type", List.of("object", "string"));
         return setOf(item);
     }
@@ -200,11 +204,16 @@ public final class Schemas {
     /** What a refused upgrade names. */
     public static Map<String, Object> acceptedChanges() {
         // An empty text is what --set makes of {}.
-        Map<String, Object> change = pattern("^([a-z-]+:[a-z0-9.-]+(:[a-z0-9-]+)?)?$", "e.g. storage:kafka-broker");
+        Map<String, Object> change = pattern(
+                "^([a-z-]+:[a-z0-9.-]+(:[a-z0-9-]+)?)?$", "the name of a refused change, such as storage:kafka-broker");
         return ordered(
-                "type", "array",
-                "description", "Changes that harm data or clients and are meant, as a refused upgrade names them.",
-                "items", change);
+                "type",
+                "array",
+                "description",
+                "Changes that the chart refuses, but that you want to make anyway. Copy their names from the error"
+                        + " message of helm upgrade.",
+                "items",
+                change);
     }
 
     /** Such a map without some keys, for a reason that Helm says. */

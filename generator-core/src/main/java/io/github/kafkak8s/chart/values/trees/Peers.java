@@ -27,7 +27,7 @@ public final class Peers {
     }
 
     public static Map<String, Object> schema() {
-        Map<String, Object> range = Schemas.pattern(CIDR, "e.g. 10.0.0.0/8");
+        Map<String, Object> range = Schemas.pattern(CIDR, "a CIDR range such as 10.0.0.0/8");
         Map<String, Object> peer = Schemas.closed(Schemas.ordered(
                 "ipBlock", Schemas.closed(Schemas.ordered("cidr", range, "except", Schemas.listOf(range)), "cidr"),
                 "namespaceSelector", Schemas.reference("labelSelector"),

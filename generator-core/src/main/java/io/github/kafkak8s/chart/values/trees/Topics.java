@@ -36,8 +36,10 @@ public final class Topics {
     public static Map<String, Object> schema(KafkaCluster cluster) {
         Map<String, Object> name = Schemas.except(
                 Schemas.ordered("pattern", "^__"),
-                "another one: Kafka makes those that begin with __",
-                Schemas.pattern("^(" + TopicRules.NAME + ")$", "letters, digits, \".\", \"_\" and \"-\""));
+                "a name that does not begin with __, which is reserved for internal topics",
+                Schemas.pattern(
+                        "^(" + TopicRules.NAME + ")$",
+                        "a name that consists of letters, digits, \".\", \"_\" and \"-\""));
         Map<String, Object> fields = Schemas.ordered("name", name);
         fields.put(PARTITIONS, Schemas.integer(1, TopicRules.MOST_PARTITIONS));
         fields.put(REPLICATION_FACTOR, Schemas.integer(1, 1000));
