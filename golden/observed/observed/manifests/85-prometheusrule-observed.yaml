@@ -15,8 +15,8 @@ spec:
     rules:
     - alert: KafkaOfflinePartitions
       annotations:
-        description: "Bring back the brokers that are missing: kubectl -n kafka get pods -l app.kubernetes.io/instance=observed"
-        summary: "{{ $value }} partitions have no leader, so nobody can write or read them."
+        description: "Restore the brokers that are down. To find them, run: kubectl -n kafka get pods -l app.kubernetes.io/instance=observed"
+        summary: "{{ $value }} partitions have no leader, so clients cannot read or write them."
       expr: |
         max(kafka_controller_kafkacontroller_offlinepartitionscount{namespace="kafka",pod=~"observed-controller-[0-9]+"}) > 0
       for: 1m
@@ -26,8 +26,8 @@ spec:
         severity: critical
     - alert: KafkaUnderMinIsr
       annotations:
-        description: "Stop updates and node drains, and bring back the brokers that are missing: kubectl -n kafka get pods -l app.kubernetes.io/instance=observed"
-        summary: "{{ $value }} partitions have too few replicas in sync and refuse writes with acks=all."
+        description: "Pause updates and node drains, and restore the brokers that are down. To find them, run: kubectl -n kafka get pods -l app.kubernetes.io/instance=observed"
+        summary: "{{ $value }} partitions have too few in-sync replicas and reject writes with acks=all."
       expr: |
         sum(kafka_server_replicamanager_underminisrpartitioncount{namespace="kafka",pod=~"observed-broker-[0-9]+"}) > 0
       for: 3m
@@ -37,7 +37,7 @@ spec:
         severity: critical
     - alert: KafkaUnderReplicated
       annotations:
-        description: "See which broker is behind, and whether its disk or network is busy."
+        description: "Find the broker that lags behind, and check whether its disk or network is busy."
         summary: "{{ $value }} partitions have had a replica out of sync for an hour."
       expr: |
         sum(kafka_server_replicamanager_underreplicatedpartitions{namespace="kafka",pod=~"observed-broker-[0-9]+"}) > 0
@@ -48,7 +48,7 @@ spec:
         severity: warning
     - alert: KafkaOfflineLogDirectory
       annotations:
-        description: "See the log of the pod. After the disk is repaired or replaced, delete the pod."
+        description: "Check the pod's log. After the disk is repaired or replaced, delete the pod."
         summary: "A disk of {{ $labels.pod }} has failed."
       expr: |
         kafka_log_logmanager_offlinelogdirectorycount{namespace="kafka",pod=~"observed-broker-[0-9]+"} > 0
@@ -59,8 +59,8 @@ spec:
         severity: critical
     - alert: KafkaUncleanLeaderElection
       annotations:
-        description: "Turn off unclean.leader.election.enable, and compare the records of the last minutes with their source."
-        summary: "A replica that was not in sync became a leader, and records may be lost."
+        description: "Turn off unclean.leader.election.enable, and compare the records from the last few minutes with their source."
+        summary: "An out-of-sync replica became a partition leader, so records may have been lost."
       expr: |
         increase(kafka_controller_controllerstats_uncleanleaderelections_total{namespace="kafka",pod=~"observed-controller-[0-9]+"}[10m]) > 0
       for: 1m
@@ -70,8 +70,8 @@ spec:
         severity: critical
     - alert: KafkaNoActiveController
       annotations:
-        description: "See whether most controllers run: kubectl -n kafka get pods -l app.kubernetes.io/instance=observed"
-        summary: "There are {{ $value }} active controllers instead of one, so no topic and no leader can change."
+        description: "Check that a majority of the controllers are running: kubectl -n kafka get pods -l app.kubernetes.io/instance=observed"
+        summary: "There are {{ $value }} active controllers instead of one, so Kafka cannot change topics or elect partition leaders."
       expr: |
         (sum(kafka_controller_kafkacontroller_activecontrollercount{namespace="kafka",pod=~"observed-controller-[0-9]+"}) or vector(0)) != 1
       for: 5m
@@ -81,8 +81,8 @@ spec:
         severity: critical
     - alert: KafkaControllersMissing
       annotations:
-        description: "See why: kubectl -n kafka get pods -l app.kubernetes.io/instance=observed"
-        summary: "Prometheus sees only {{ $value }} of 3 controllers. Without most of them, no topic and no leader can change."
+        description: "Check the controller pods: kubectl -n kafka get pods -l app.kubernetes.io/instance=observed"
+        summary: "Prometheus sees only {{ $value }} of 3 controllers. Without a majority, Kafka cannot change topics or elect partition leaders."
       expr: |
         (count(kafka_controller_kafkacontroller_activecontrollercount{namespace="kafka",pod=~"observed-controller-[0-9]+"}) or vector(0)) < 3
       for: 15m
@@ -92,8 +92,8 @@ spec:
         severity: warning
     - alert: KafkaQuorumLag
       annotations:
-        description: "See its log, and whether it can connect to the controllers."
-        summary: "{{ $labels.pod }} is {{ $value }} metadata records behind the others."
+        description: "Check the pod's log, and check that the pod can connect to the controllers."
+        summary: "{{ $labels.pod }} is {{ $value }} metadata records behind the other pods."
       expr: |
         scalar(max(kafka_server_raft_high_watermark{namespace="kafka",pod=~"observed-controller-[0-9]+|observed-broker-[0-9]+"})) - kafka_server_raft_high_watermark{namespace="kafka",pod=~"observed-controller-[0-9]+|observed-broker-[0-9]+"} > 600
       for: 5m
@@ -103,8 +103,8 @@ spec:
         severity: warning
     - alert: KafkaBrokersMissing
       annotations:
-        description: "See why: kubectl -n kafka get pods -l app.kubernetes.io/instance=observed"
-        summary: "Prometheus sees only {{ $value }} of 3 brokers run."
+        description: "Check the broker pods: kubectl -n kafka get pods -l app.kubernetes.io/instance=observed"
+        summary: "Prometheus sees only {{ $value }} of 3 running brokers."
       expr: |
         (count(kafka_server_kafkaserver_brokerstate{namespace="kafka",pod=~"observed-broker-[0-9]+"} == 3) or vector(0)) < 3
       for: 15m
@@ -125,8 +125,8 @@ spec:
         severity: warning
     - alert: KafkaDiskFills
       annotations:
-        description: "Make the volumes larger in the description, or keep records for a shorter time."
-        summary: "The volume of {{ $labels.pod }} is full now or within three days, and Kafka stops when it is."
+        description: "Increase the volume size in the cluster's description, or shorten the retention."
+        summary: "The volume of {{ $labels.pod }} is almost full, or will be full within three days. Kafka stops when the volume is full."
       expr: |
         sum by (pod) (kafka_partition_size_bytes{namespace="kafka",pod=~"observed-broker-[0-9]+"}) > 0.9 * 107374182400 or (sum by (pod) (kafka_partition_size_bytes{namespace="kafka",pod=~"observed-broker-[0-9]+"}) > 0.6 * 107374182400 and predict_linear(sum by (pod) (kafka_partition_size_bytes{namespace="kafka",pod=~"observed-broker-[0-9]+"})[6h:5m], 259200) > 107374182400)
       for: 30m
@@ -136,7 +136,7 @@ spec:
         severity: warning
     - alert: KafkaConsumerBehind
       annotations:
-        description: "See whether its consumers run, and add some. Delete a group that nobody uses with kafka-consumer-groups.sh."
+        description: "Check that the group's consumers are running, and add more if needed. If the group is no longer used, delete it with kafka-consumer-groups.sh."
         summary: "The consumer group {{ $labels.consumergroup }} is more than ten minutes behind in {{ $labels.topic }}."
       expr: |
         max by (consumergroup, topic) ((kafka_consumergroup_lag{namespace="kafka",pod=~"observed-kafka-exporter-.+"} > 1) / rate(kafka_consumergroup_current_offset{namespace="kafka",pod=~"observed-kafka-exporter-.+"}[10m])) > 600
@@ -147,8 +147,8 @@ spec:
         severity: warning
     - alert: KafkaCertificateExpires
       annotations:
-        description: "See why: kubectl -n kafka describe certificates"
-        summary: "The certificate {{ $labels.name }} ends in {{ $value | humanizeDuration }}, and was not renewed."
+        description: "Check why the renewal fails: kubectl -n kafka describe certificates"
+        summary: "The certificate {{ $labels.name }} expires in {{ $value | humanizeDuration }} and has not been renewed."
       expr: |
         (certmanager_certificate_expiration_timestamp_seconds{namespace="kafka",name=~"observed-tls"} or certmanager_certificate_expiration_timestamp_seconds{exported_namespace="kafka",name=~"observed-tls"}) - time() < 1209600
       for: "1h"

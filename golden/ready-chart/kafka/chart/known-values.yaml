@@ -1,4 +1,5 @@
-# What templates read about values.yaml, which Helm does not show them. To change a value, use -f or --set.
+# The templates read the defaults from this file, because Helm hides values.yaml from them.
+# To change a value, use -f or --set.
 defaults:
   acceptedChanges: []
   affinity: {}

@@ -100,18 +100,18 @@
 {{- /* Kafka's metrics have "_" for ".". */}}
 {{- $same := replace "." "_" .name }}
 {{- with get $known $same }}
-{{ $path }}: is also {{ . }}, or differs in "." and "_" only, which Kafka refuses. Remove one
+{{ $path }}: collides with the topic {{ . }}. Kafka rejects names that are equal or differ only in "." and "_". Remove one of the two topics
 {{- end }}
 {{- $_ := set $known $same .name }}
 {{- if and .deleted (or .partitions .replicationFactor .diskShare .config) }}
-{{ $path }}: is deleted, and has settings as well. Remove one of the two
+{{ $path }}: is marked as deleted, but also has settings. Remove either the settings or the field deleted
 {{- end }}
 {{- if and .deleted (eq (get $brokers "delete.topic.enable") "false") }}
-{{ $path }}: cannot be deleted, since config.delete.topic.enable is false. Remove one of the two
+{{ $path }}: cannot be deleted, because config.delete.topic.enable is false. Remove either that setting or the field deleted
 {{- end }}
 {{- range $key, $value := .config }}
 {{- if hasPrefix "${" (toString $value) }}
-{{ $path }}.config.{{ $key }}: topics know no references. Write the value
+{{ $path }}.config.{{ $key }}: topic settings do not support config provider references. Use the value itself
 {{- end }}
 {{- end }}
 {{- if not .deleted }}
@@ -124,14 +124,14 @@
 {{- end }}
 {{- $copies := default $standard .replicationFactor | int64 }}
 {{- if gt (default 1 .replicationFactor | int64) $staying }}
-{{ $path }}.replicationFactor: {{ $copies }} exceeds the number of brokers, {{ $staying }}. Use less, or leave it out
+{{ $path }}.replicationFactor: {{ $copies }} exceeds the number of brokers, {{ $staying }}. Use a lower number, or leave it out
 {{- end }}
 {{- $minimum := get $config "min.insync.replicas" | include "kafka-k8s.external.whole" | int64 }}
 {{- if and (gt $minimum 1) (ge $minimum $copies) (gt $copies 0) }}
-{{ $path }}.config.min.insync.replicas: {{ $minimum }} leaves no copy to lose of {{ $copies }}. Use less
+{{ $path }}.config.min.insync.replicas: {{ $minimum }} is not less than the replication factor, {{ $copies }}, so writes with acks=all fail while a broker is down. Use a lower number
 {{- end }}
 {{- if and .replicationFactor (not $minimum) (gt $copies 1) (ge $standardMinimum $copies) }}
-{{ $path }}.replicationFactor: {{ $copies }} copies leave none to lose: min.insync.replicas of the brokers is {{ $standardMinimum }}. Set config.min.insync.replicas to {{ sub $copies 1 }}, or use more copies
+{{ $path }}.replicationFactor: {{ $copies }} is not more than the brokers' min.insync.replicas, {{ $standardMinimum }}, so writes with acks=all fail while a broker is down. Set the topic's config.min.insync.replicas to {{ sub $copies 1 }}, or use more replicas
 {{- end }}
 {{- $least := get $config "min.compaction.lag.ms" | default (get $brokers "log.cleaner.min.compaction.lag.ms") | default "0" | include "kafka-k8s.external.whole" | int64 }}
 {{- $most := get $config "max.compaction.lag.ms" | default (get $brokers "log.cleaner.max.compaction.lag.ms") | default "9223372036854775807" | include "kafka-k8s.external.whole" | int64 }}
@@ -144,13 +144,13 @@
 {{ $path }}.config.max.message.bytes: {{ $least }} must be at most socket.request.max.bytes, which is {{ $most }}. Change one of them
 {{- end }}
 {{- if regexMatch "^[+]?0*[1-9][0-9]{0,2}$" (get $config "retention.ms") }}
-{{ $path }}.config.retention.ms: {{ get $config "retention.ms" }} deletes every record after less than a second: the unit is milliseconds. Use more
+{{ $path }}.config.retention.ms: {{ get $config "retention.ms" }} deletes every record after less than a second, because the unit is milliseconds. Use a higher number
 {{- end }}
 {{- if eq (get $config "remote.storage.enable") "true" }}
 {{- if ne (get $brokers "remote.log.storage.system.enable") "true" }}
-{{ $path }}.config.remote.storage.enable: needs config.remote.log.storage.system.enable, or Kafka refuses the topic. Set it, or remove this
+{{ $path }}.config.remote.storage.enable: needs remote storage on the brokers, or Kafka rejects the topic. Set config.remote.log.storage.system.enable to true, or remove the topic setting
 {{- else if contains "compact" $policy }}
-{{ $path }}.config.remote.storage.enable: is not for compacted topics, which Kafka refuses. Remove it
+{{ $path }}.config.remote.storage.enable: Kafka rejects remote storage for compacted topics. Remove the setting
 {{- else }}
 {{- range $pair := list (list "local.retention.bytes" "retention.bytes" (get $brokers "log.retention.bytes")) (list "local.retention.ms" "retention.ms" (include "kafka-k8s.external.retentionMillis" $brokers)) }}
 {{- $key := first $pair }}
@@ -158,7 +158,7 @@
 {{- $kept := get $config $key | default (get $brokers (print "log." $key)) }}
 {{- $most := get $config $ofAll | default (last $pair) }}
 {{- if and (or (hasKey $config $key) (hasKey $config $ofAll)) (include "kafka-k8s.external.keepsMore" (list $kept $most)) }}
-{{ $path }}.config.{{ $key }}: brokers would keep more on their disks, {{ $kept }}, than Kafka keeps at all, {{ $ofAll }}={{ $most }}, and Kafka refuses the topic. Set it to at most {{ $most }}
+{{ $path }}.config.{{ $key }}: {{ $kept }} exceeds the total retention, {{ $ofAll }}={{ $most }}, so Kafka would reject the topic. Set it to at most {{ $most }}
 {{- end }}
 {{- end }}
 {{- end }}
@@ -167,36 +167,36 @@
 {{- $kept := get $config "retention.bytes" | include "kafka-k8s.external.whole" | int64 }}
 {{- $disk := include "kafka-k8s.external.bytes" $root.Values.storage.size | int64 }}
 {{- if and (gt $kept 0) (gt $kept (sub $disk $segment)) (not (hasKey $config "remote.storage.enable")) }}
-{{ $path }}.config.retention.bytes: {{ $kept }} and a segment of {{ $segment }} bytes are more than a disk holds: it is full before Kafka deletes anything. Use less, or diskShare
+{{ $path }}.config.retention.bytes: {{ $kept }} plus one segment of {{ $segment }} bytes is more than a disk holds. The disk would fill up before Kafka deletes anything. Use a lower limit, or use diskShare
 {{- end }}
 {{- if and .diskShare (hasKey $config "segment.bytes") (gt $segment (include "kafka-k8s.external.most" (list $root .) | int64)) }}
-{{ $path }}.config.segment.bytes: {{ $segment }} is more than the share of each partition (diskShare), and Kafka deletes whole segments. Use less, or remove it
+{{ $path }}.config.segment.bytes: {{ $segment }} is more than diskShare allows for each partition, and Kafka deletes only whole segments. Use a smaller size, or remove the setting
 {{- end }}
 {{- if .diskShare }}
 {{- $shares = add $shares .diskShare }}
 {{- $settings = ternary 1 2 (hasKey $config "segment.bytes") | add $settings }}
 {{- if or (hasKey $config "retention.bytes") (not $policy) (eq (get $config "cleanup.policy") "compact") }}
-{{ $path }}.diskShare: does not fit to config.retention.bytes, or to a cleanup policy without delete. Remove one of them
+{{ $path }}.diskShare: cannot be combined with config.retention.bytes, or with a cleanup policy without delete. Remove one of them
 {{- end }}
 {{- end }}
 {{- if gt (add (default 1 .partitions) $settings) 9999 }}
-{{ $path }}.partitions: {{ int64 .partitions }} with {{ $settings }} settings are more than Kafka creates at once. Use at most {{ sub 9999 $settings }}
+{{ $path }}.partitions: {{ int64 .partitions }} partitions plus {{ $settings }} topic setting(s) are more than Kafka can create in one request. Use at most {{ sub 9999 $settings }}
 {{- end }}
 {{- end }}
 {{- end }}
 {{- if gt (int64 $shares) 100 }}
-topics: take {{ $shares }} percent of each disk together (diskShare). Give them less than 100
+topics: the diskShare values add up to {{ $shares }} percent of each disk. Reduce the total to less than 100
 {{- end }}
 {{- with $root.Values.rebalancing }}
 {{- if lt (include "kafka-k8s.external.bytes" . | int64) 1048576 }}
-rebalancing: {{ . }} per second is less than 1Mi, and clients write faster than that. Use e.g. 50Mi
+rebalancing: {{ . }} per second is less than 1Mi, so the Job could not keep up with producers. Use a higher rate, such as 50Mi
 {{- end }}
 {{- end }}
 {{- if and $leaving (not $root.Values.rebalancing) }}
-rebalancing: is empty, and brokers are to leave, whose replicas nothing moves then. Set it, e.g. to 50Mi
+rebalancing: is empty, so no Job moves the replicas off the brokers that you want to remove. Set a rate, such as 50Mi
 {{- end }}
 {{- if ge (int64 $root.Values.leavingBrokers) (int64 $root.Values.replicaCount) }}
-leavingBrokers: {{ int64 $root.Values.leavingBrokers }} is not less than replicaCount, {{ int64 $root.Values.replicaCount }}
+leavingBrokers: {{ int64 $root.Values.leavingBrokers }} must be less than replicaCount, which is {{ int64 $root.Values.replicaCount }}
 {{- end }}
 {{- $needing := list }}
 {{- $most := 0 }}
@@ -208,6 +208,6 @@ leavingBrokers: {{ int64 $root.Values.leavingBrokers }} is not less than replica
 {{- end }}
 {{- end }}
 {{- if and $needing (gt $staying 0) }}
-leavingBrokers: {{ $staying }} brokers stay, fewer than {{ join ", " $needing }} need. Keep {{ $most }}, or reduce the replication of all topics first. If the leaving brokers are gone already, set leavingBrokers to 0
+leavingBrokers: only {{ $staying }} broker(s) would remain, too few for {{ join ", " $needing }}. Keep {{ $most }} brokers, or first reduce the replication factor of all topics. If you have already removed the brokers, set leavingBrokers to 0
 {{- end }}
 {{- end }}

@@ -1,8 +1,8 @@
 {{ include "kafka-k8s.external.values" . -}}
 {{- /* Renders nothing, but stops Helm with all problems. */}}
-{{- define "kafka-k8s.external.digest" }}47d06f3cffda{{ end }}
-{{- if ne (include "kafka-k8s.external.digest" .) "47d06f3cffda" }}
-{{- fail "1 problem(s)\n  chart external: this umbrella chart has another one of that name, with other templates, and Helm would mix them. Give one of the two descriptions another name; fullnameOverride keeps that of a cluster that runs." }}
+{{- define "kafka-k8s.external.digest" }}d7250b7b627d{{ end }}
+{{- if ne (include "kafka-k8s.external.digest" .) "d7250b7b627d" }}
+{{- fail "1 problem(s)\n  chart external: the umbrella chart contains a different chart with the same name, and Helm would mix up their templates. Rename one of the two descriptions. To keep the name of a running cluster, set fullnameOverride." }}
 {{- end }}
 {{- $problems := include "kafka-k8s.external.problems" . | splitList "\n" | compact }}
 {{- if .Release.IsUpgrade }}

@@ -34,20 +34,20 @@ of values; the older names of values in use.
 {{- if contains "ZOOKEEPER" $port }}
 {{- $keep = printf "--set %snetworkPolicy.enabled=false" $.values }}
 {{- end }}
-{{- $says = append $says (printf "clients %s can connect to port %s now, and would be cut off at once. To keep them, add %s" (join ", " $lost.words) $listener $keep) }}
+{{- $says = append $says (printf "port %s would immediately be closed to clients %s. To keep their access, add %s" $listener (join ", and to clients " $lost.words) $keep) }}
 {{- end }}
 {{- $gone := $addresses }}
 {{- range $addresses }}{{ if has . $outside }}{{ $gone = list }}{{ end }}{{ end }}
 {{- if $gone }}
-{{- $says = append $says (printf "brokers would advertise %s instead of %s at port %s, so clients outside are cut off from addresses that are gone. Keep the values of %s" (join ", " $outside | default "names inside the Kubernetes cluster") (join ", " $gone) $listener $path) }}
+{{- $says = append $says (printf "brokers would advertise %s instead of %s on port %s, so external clients that use the old addresses would be cut off. Keep the current values of %s" (join ", " $outside | default "names inside the Kubernetes cluster") (join ", " $gone) $listener $path) }}
 {{- end }}
 {{- range get $old.logins $listener | default list }}
 {{- if not (has . (get $new.logins $next | default list)) }}
-{{- $says = append $says (printf "clients that log in to port %s with %s would be cut off. Keep it in the description until no client uses it" $listener .) }}
+{{- $says = append $says (printf "clients that log in to port %s with %s would be cut off. Keep this mechanism in the description until no client uses it" $listener .) }}
 {{- end }}
 {{- end }}
 {{- else }}
-{{- $says = append $says (printf "listener %s from %s to %s, so its clients are cut off. Keep it in the description until no client uses it" $listener $port (get $new.ports $listener | default "no listener")) }}
+{{- $says = append $says (printf "listener %s would change from %s to %s, so its clients would be cut off. Keep the listener in the description until no client uses it" $listener $port (get $new.ports $listener | default "no listener")) }}
 {{- end }}
 {{- range $says }}
 {{- $refused = append $refused $listener }}
@@ -56,7 +56,7 @@ of values; the older names of values in use.
 {{- end }}
 {{- range $old.users }}
 {{- if not (has . $new.users) }}
-{{- $harms = append $harms (list "clients" $set (printf "%s could log in no more, or only with the password of another one. Keep clientUsers(…) of the description in the order of the passwords" (regexFind "^[^=]*" .))) }}
+{{- $harms = append $harms (list "clients" $set (printf "the user %s could no longer log in, or only with another user's password. In the description, keep clientUsers(…) in the same order as the passwords" (regexFind "^[^=]*" .))) }}
 {{- end }}
 {{- end }}
 {{- $next := .after.services | default dict }}
@@ -67,9 +67,9 @@ of values; the older names of values in use.
 {{- $type := dig "spec" "type" "" (get $next $name | default dict) }}
 {{- if $known }}
 {{- else if not (hasKey $next $name) }}
-{{- $harms = append $harms (list "clients" $name (printf "clients that know the Service %s find no broker, because it would be deleted. Keep its name in the description: .networking(n -> n.bootstrapService(\"%s\"))" $name $name)) }}
+{{- $harms = append $harms (list "clients" $name (printf "the Service %s would be deleted, so clients that use it would find no broker. Keep its name in the description with .networking(n -> n.bootstrapService(\"%s\"))" $name $name)) }}
 {{- else if lt (get $types $type) (get $types ($service.spec.type | default "")) }}
-{{- $harms = append $harms (list "clients" $name (printf "the type of the Service from %s to %s. Clients outside that connect to it are cut off at once: first give them a listener with access from outside" $service.spec.type $type)) }}
+{{- $harms = append $harms (list "clients" $name (printf "the Service type would change from %s to %s, which immediately cuts off its external clients. First move them to a listener with access from outside" $service.spec.type $type)) }}
 {{- end }}
 {{- end }}
 {{- toJson $harms }}
@@ -191,13 +191,13 @@ before and after; the namespace; the addresses outside of the listener, if it ha
 {{- if not $admitted }}
 {{- $peers = append $peers $client }}
 {{- $labels := join ", " $client.pods | printf "with the labels %s " }}
-{{- $from := join ", " $client.namespaces | printf "of namespaces with the labels %s" }}
+{{- $from := join ", " $client.namespaces | printf "in namespaces with the labels %s" }}
 {{- if $client.cidr }}
-{{- $from = ternary "outside of the Kubernetes cluster" (print "with addresses in " $client.cidr) (eq $client.cidr "0.0.0.0/0") }}
+{{- $from = ternary "outside the Kubernetes cluster" (print "with addresses in " $client.cidr) (eq $client.cidr "0.0.0.0/0") }}
 {{- else if not $client.namespaces }}
-{{- $from = "of other namespaces" }}
+{{- $from = "in other namespaces" }}
 {{- else if and (eq 1 (len $client.namespaces)) (hasPrefix "kubernetes.io/metadata.name=" (first $client.namespaces)) }}
-{{- $from = first $client.namespaces | trimPrefix "kubernetes.io/metadata.name=" | print "of the namespace " }}
+{{- $from = first $client.namespaces | trimPrefix "kubernetes.io/metadata.name=" | print "in the namespace " }}
 {{- end }}
 {{- $words = append $words (print (ternary $labels "" (not (empty $client.pods))) $from) }}
 {{- end }}

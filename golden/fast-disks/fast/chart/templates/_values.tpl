@@ -58,7 +58,7 @@ names that have set a value in .olderNames, by today's. Argument: the root.
 {{- $_ := set $olderNames $path $old }}
 {{- else if not (has (toString $value) (list (toString $now) (toString $default))) }}
 {{- $option := printf "--set %s%s=null" (include "kafka-k8s.fast.valuesPath" $) $old }}
-{{- $problems = append $problems (printf "%s: is the older name of %s, and they differ: %s and %s. Remove %s; if the release has stored it, upgrade with --reset-then-reuse-values, and add %s" $old $path (toJson $value) (toJson $now) $old $option) }}
+{{- $problems = append $problems (printf "%s: is the older name of %s, and the two values differ (%s and %s). Remove %s. If the release has stored it, upgrade with --reset-then-reuse-values %s" $old $path (toJson $value) (toJson $now) $old $option) }}
 {{- end }}
 {{- end }}
 {{- end }}

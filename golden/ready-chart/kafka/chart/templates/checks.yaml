@@ -1,8 +1,8 @@
 {{ include "kafka-k8s.kafka.values" . -}}
 {{- /* Renders nothing, but stops Helm with all problems. */}}
-{{- define "kafka-k8s.kafka.digest" }}8eae71e6ead4{{ end }}
-{{- if ne (include "kafka-k8s.kafka.digest" .) "8eae71e6ead4" }}
-{{- fail "1 problem(s)\n  chart kafka: this umbrella chart has another one of that name, with other templates, and Helm would mix them. Give one of the two descriptions another name; fullnameOverride keeps that of a cluster that runs." }}
+{{- define "kafka-k8s.kafka.digest" }}1540b38f5295{{ end }}
+{{- if ne (include "kafka-k8s.kafka.digest" .) "1540b38f5295" }}
+{{- fail "1 problem(s)\n  chart kafka: the umbrella chart contains a different chart with the same name, and Helm would mix up their templates. Rename one of the two descriptions. To keep the name of a running cluster, set fullnameOverride." }}
 {{- end }}
 {{- $problems := include "kafka-k8s.kafka.problems" . | splitList "\n" | compact }}
 {{- if .Release.IsUpgrade }}

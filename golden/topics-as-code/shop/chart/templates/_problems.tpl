@@ -6,24 +6,24 @@
 {{ . }}
 {{- end }}
 {{- if hasPrefix "svc." .Values.clusterDomain }}
-clusterDomain: begins with svc, which the names of services have already: no pod would find another. Leave that out
+clusterDomain: begins with svc, which Service names already contain, so pods could not find each other. Remove the leading "svc."
 {{- end }}
 {{- $statefulSets := include "kafka-k8s.shop.statefulSets" . | splitList "\n" }}
 {{- range $object := .Values.extraObjects }}
 {{- $target := (($object.spec).scaleTargetRef) | default dict }}
 {{- if and (eq (get $target "kind" | toString) "StatefulSet") (has (get $target "name") $statefulSets) }}
-extraObjects: {{ $object.kind }} {{ $object.metadata.name }} scales {{ $target.name }}, and would stop pods whose data nobody has moved. Remove it, and change the number of pods as README.md says
+extraObjects: {{ $object.kind }} {{ $object.metadata.name }} scales {{ $target.name }}, and would stop pods without moving their data. Remove it. To change the number of pods, see the chart's README.md
 {{- end }}
 {{- end }}
 {{- if and .Chart.IsRoot (eq (get .Values "enabled" | toString) "false") }}
-enabled: false leaves this chart out of an umbrella chart only, and would install everything here. Remove it; helm uninstall removes a release
+enabled: false works only in an umbrella chart. Here, Helm would still install everything. Remove the value. To remove a release, use helm uninstall
 {{- end }}
 {{- $name := include "kafka-k8s.shop.fullname" . }}
 {{- $source := ternary "release name" "release name and alias" .Chart.IsRoot }}
 {{- $override := include "kafka-k8s.shop.valuesPath" . | printf "%sfullnameOverride" }}
 {{- if not (regexMatch "^[a-z]([a-z0-9-]*[a-z0-9])?$" $name) }}
 {{- $example := ternary "" (kebabcase $name | printf ", e.g. to %s") .Chart.IsRoot }}
-{{ $source }}: {{ printf "%q" $name }} is no DNS label. Use lower-case letters, digits and "-", first a letter; or set {{ $override }}{{ $example }}
+{{ $source }}: {{ printf "%q" $name }} is not a valid DNS label. Use lower-case letters, digits and "-", starting with a letter, or set {{ $override }}{{ $example }}
 {{- end }}
 {{- $longest := 45 }}
 {{- if gt (len $name) (int $longest) }}
@@ -32,7 +32,7 @@ enabled: false leaves this chart out of an umbrella chart only, and would instal
 {{- $source = $override }}
 {{- $way = "" }}
 {{- end }}
-{{ $source }}: {{ printf "%q" $name }} has {{ len $name }} characters, and names made of it would be too long. Use at most {{ $longest }}{{ $way }}
+{{ $source }}: {{ printf "%q" $name }} has {{ len $name }} characters, so the names derived from it would be too long. Use at most {{ $longest }}{{ $way }}
 {{- end }}
 {{- $count := 3 }}
 {{- range $key := list "default.replication.factor" "offsets.topic.replication.factor" "transaction.state.log.replication.factor" "share.coordinator.state.topic.replication.factor" }}
@@ -49,38 +49,38 @@ config.{{ $key }}: {{ $factor }} exceeds the number of brokers, {{ $count }}. Us
 {{- $factor := include "kafka-k8s.shop.replicationFactor" (list $ (index $pair 1)) | include "kafka-k8s.shop.whole" | int }}
 {{- $minimum := include "kafka-k8s.shop.minInsyncReplicas" (list $ (index $pair 0) (index $pair 1)) | include "kafka-k8s.shop.whole" | int }}
 {{- if and (gt $factor 0) (gt $minimum 1) (ge $minimum $factor) }}
-config.{{ index $pair 0 }}: {{ $minimum }} leaves no copy to lose of {{ index $pair 1 }}, {{ $factor }}. Use less
+config.{{ index $pair 0 }}: {{ $minimum }} is not less than {{ index $pair 1 }}, which is {{ $factor }}, so writes with acks=all fail while a broker is down. Use a lower number
 {{- end }}
 {{- end }}
 {{- $image := printf "%s:%s" .Values.image.repository (.Values.image.tag | default "") }}
 {{- if and (regexMatch "(^|/)(kafka:[34]|cp-kafka:[78])[.][0-9]" $image) (not (regexMatch "(^|/)(kafka:4|cp-kafka:8)[.]" $image)) }}
-image.tag: {{ $image }} has another version of Kafka than this chart, 4.3.1, whose files it does not understand. Render a chart for that version
+image.tag: {{ $image }} cannot read the configuration files of this chart, which is for Kafka 4.3.1. Generate a chart for the image's Kafka version
 {{- end }}
 {{- if regexMatch "(^|/)(bitnami[a-z]*/kafka|cp-kafka|cp-server|cp-enterprise-kafka)$" .Values.image.repository }}
-image.repository: {{ .Values.image.repository }} has Kafka in other folders than this chart expects. Use apache/kafka, or render a chart for that image
+image.repository: {{ .Values.image.repository }} does not have Kafka in the directories that this chart expects. Use apache/kafka, or generate a chart for that image
 {{- end }}
 {{- $config := include "kafka-k8s.shop.config" . | fromJson }}
 {{- include "kafka-k8s.shop.settingProblems" (list . "config" $config $config) }}
 {{- $copies := print (get $config "remote.log.metadata.manager.impl.prefix" | default "rlmm.config.") "remote.log.metadata.topic.replication.factor" }}
 {{- if and (eq (get $config "remote.log.storage.system.enable") "true") (gt (get $config $copies | include "kafka-k8s.shop.whole" | int) $count) }}
-config.{{ $copies }}: {{ get $config $copies }} exceeds the number of brokers, {{ $count }}, and Kafka cannot make its list of remote segments. Use at most {{ $count }}, or remove it
+config.{{ $copies }}: {{ get $config $copies }} exceeds the number of brokers, {{ $count }}, so Kafka cannot create the topic that lists remote segments. Use at most {{ $count }}, or remove it
 {{- end }}
 {{- include "kafka-k8s.shop.capacityProblems" (list . "config" $config $root.Values.storage.size) }}
 {{- include "kafka-k8s.shop.topicProblems" . }}
 {{- range $path, $texts := dict "config" $config "env" (.Values.env | default dict) }}
 {{- range $key, $text := $texts }}
 {{- if and (regexMatch $secret $text) (not (regexMatch "^[$][{][^{}]*[}]$" $text)) }}
-{{ $path }}.{{ $key }}: looks like a secret, and everybody who reads the release sees it. Put it into a Secret, and name that in envFromSecrets or in a reference for a config provider
+{{ $path }}.{{ $key }}: looks like a secret, and anyone who can read the release would see it. Store it in a Kubernetes Secret, and use envFromSecrets or a config provider reference
 {{- end }}
 {{- end }}
 {{- end }}
 {{- range $name, $text := .Values.env }}
 {{- if regexMatch "-(javaagent|agentlib|agentpath):|-Dcom[.]sun[.]management[.]jmxremote[.]port=" $text }}
-env.{{ $name }}: starts an agent in every JVM of the pod, also in those of probes, which then fail. Add it to the description, as jvmOption
+env.{{ $name }}: starts an agent in every JVM of the pod, so the probes would fail. Add the agent to the description with jvmOption
 {{- else if regexMatch "-Xm[sx][0-9]|-XX:(Initial|Max|Min)(HeapSize|RAM)" $text }}
-env.{{ $name }}: sets the heap of every JVM of the pod, whatever the memory is. Use heap
+env.{{ $name }}: sets the heap of every JVM of the pod, regardless of the memory limit. Use the chart value heap instead
 {{- else if regexMatch "-XX:[+]Use(Serial|Parallel|G1|Z|Shenandoah|Epsilon)GC" $text }}
-env.{{ $name }}: chooses a garbage collector in every JVM of the pod, also in those of probes, which have another one and then fail. Set it in the description, with garbageCollector
+env.{{ $name }}: chooses a garbage collector for every JVM of the pod. The probes use a different collector, and would fail. Use garbageCollector in the description instead
 {{- end }}
 {{- end }}
 {{- range $path, $annotations := dict "commonAnnotations" .Values.commonAnnotations "podAnnotations" .Values.podAnnotations "service.annotations" .Values.service.annotations "serviceAccount.annotations" .Values.serviceAccount.annotations }}
@@ -88,17 +88,17 @@ env.{{ $name }}: chooses a garbage collector in every JVM of the pod, also in th
 {{- range $key, $text := $annotations }}
 {{- $bytes = add $bytes (len $key) (len $text) }}
 {{- if regexMatch $secret $text }}
-{{ $path }}.{{ $key }}: looks like a secret, and everybody who may see the object reads it. Leave it out
+{{ $path }}.{{ $key }}: looks like a secret, and anyone who can read the object would see it. Remove the annotation
 {{- end }}
 {{- end }}
 {{- if gt $bytes 262144 }}
-{{ $path }}: have {{ $bytes }} bytes, and Kubernetes takes at most 262144 of an object. Use less
+{{ $path }}: contain {{ $bytes }} bytes, but Kubernetes allows at most 262144 per object. Shorten or remove annotations
 {{- end }}
 {{- end }}
 {{- range $pair := list (list "podLabels" .Values.podLabels .Values.commonLabels) (list "service.annotations" .Values.service.annotations .Values.commonAnnotations) (list "serviceAccount.annotations" .Values.serviceAccount.annotations .Values.commonAnnotations) }}
 {{- range $key, $value := index $pair 1 }}
 {{- if hasKey (index $pair 2 | default dict) $key }}
-{{ first $pair }}: {{ $key }} is on all objects already. Say it in one of the two places
+{{ first $pair }}: {{ $key }} is already set for all objects, in commonLabels or commonAnnotations. Set it in only one place
 {{- end }}
 {{- end }}
 {{- end }}
@@ -107,33 +107,33 @@ env.{{ $name }}: chooses a garbage collector in every JVM of the pod, also in th
 {{- range $name := list "imageRegistry" "imagePullSecrets" "storageClass" "defaultStorageClass" }}
 {{- $isNear := ternary (hasPrefix (trunc (sub (len $name) 3 | int) $name | lower) (lower $key)) (eq (lower $key) (lower $name)) $.Chart.IsRoot }}
 {{- if and $isNear (ne $key $name) (not (get $.Values.global $name)) }}
-global.{{ $key }}: is not read. Write global.{{ $name }}
+global.{{ $key }}: is ignored by this chart. Use global.{{ $name }}
 {{- end }}
 {{- end }}
 {{- end }}
 {{- with .Values.listeners.client.peers }}
 {{- if and (not $.Values.networkPolicy.enabled) (ne (toJson .) `[{"podSelector":{}}]`) }}
-listeners.client.peers: have no effect without NetworkPolicies, and everyone could connect. Set them to [], or networkPolicy.enabled
+listeners.client.peers: have no effect without NetworkPolicies, so anyone could connect. Set networkPolicy.enabled to true, or set the peers to []
 {{- end }}
 {{- end }}
 {{- if and (eq .Values.image.tag "latest") (not .Values.image.digest) }}
-image.tag: latest may differ between two pods of one cluster. Use a version, or a digest
+image.tag: latest can change between two pods of one cluster. Use a version tag or a digest
 {{- end }}
 {{- if regexMatch "(^|/)((cp-)?zookeeper|kafka-native)$" .Values.image.repository }}
-image.repository: {{ .Values.image.repository }} has another program than these pods run. Use another image
+image.repository: {{ .Values.image.repository }} contains a different program than these pods run. Use an image of the right program
 {{- end }}
 {{- with .Values }}
 {{- $limit := toString .resources.limits.memory }}
 {{- $memory := include "kafka-k8s.shop.bytes" $limit | int64 }}
 {{- with .resources.requests.memory }}
 {{- if ne $memory (include "kafka-k8s.shop.bytes" . | int64) }}
-resources.requests.memory: {{ . }} differs from the limit, {{ $limit }}, and Kafka uses all that it gets. Take it out, or set both alike
+resources.requests.memory: {{ . }} differs from the limit, {{ $limit }}, but Kafka uses all the memory that it gets. Remove the request, or set it to the limit
 {{- end }}
 {{- end }}
 {{- with .storage }}
 {{- with .size }}
 {{- if lt (include "kafka-k8s.shop.bytes" . | int64) 10485760 }}
-storage.size: {{ . }} is too little for any log. Use at least 10Mi
+storage.size: {{ . }} is too small to store a log. Use at least 10Mi
 {{- end }}
 {{- end }}
 {{- end }}
@@ -148,17 +148,17 @@ resources.limits.memory: {{ $limit }} is too little for a Java server. Use at le
 {{- end }}
 {{- $beside := sub (div $memory 1048576) (include "kafka-k8s.shop.heap" (list . 50) | int64) }}
 {{- if and (lt $beside 224) (ge $memory 268435456) }}
-resources.limits.memory: {{ $limit }} leaves {{ max 0 $beside }}Mi beside the heap, too little for the JVM and for the tools that probes run. Use more, for at least 224Mi
+resources.limits.memory: {{ $limit }} leaves {{ max 0 $beside }}Mi outside the heap, but the JVM and the probes need at least 224Mi. Raise the limit
 {{- end }}
 {{- $start := include "kafka-k8s.shop.heap" (list . 50) | int64 }}
 {{- if and (ge $start 64) (lt $start $least) }}
-heap: {{ $start }}Mi is too little for a broker to start, whose log cleaner alone takes {{ sub $least 64 }}Mi (log.cleaner.dedupe.buffer.size). Use at least {{ $least }}Mi
+heap: {{ $start }}Mi is too little for a broker to start. The log cleaner alone needs {{ sub $least 64 }}Mi (log.cleaner.dedupe.buffer.size). Use at least {{ $least }}Mi
 {{- end }}
 {{- if gt (include "kafka-k8s.shop.millis" .resources.requests.cpu | int64) 256000 }}
-resources.requests.cpu: {{ .resources.requests.cpu }} cores are more than any pod of a cluster can use. Write e.g. 500m
+resources.requests.cpu: {{ .resources.requests.cpu }} cores are more than a pod can use. For millicores, add an m, as in 500m
 {{- end }}
 {{- if and .resources.limits.cpu (lt (include "kafka-k8s.shop.millis" .resources.limits.cpu | int64) (include "kafka-k8s.shop.millis" .resources.requests.cpu | int64)) }}
-resources.limits.cpu: {{ .resources.limits.cpu }} is less than the request, {{ .resources.requests.cpu }}. Use more
+resources.limits.cpu: {{ .resources.limits.cpu }} is less than the request, {{ .resources.requests.cpu }}. Raise the limit, or lower the request
 {{- end }}
 {{- $typed := ternary (int64 .heap) .heap (kindIs "float64" .heap) }}
 {{- if and .heap (lt (include "kafka-k8s.shop.bytes" .heap | int64) 67108864) }}
@@ -166,7 +166,7 @@ heap: {{ $typed }} is too little for a Java server. Use at least {{ $least }}Mi
 {{- end }}
 {{- $heap := include "kafka-k8s.shop.bytes" (default "0" .heap) | int64 }}
 {{- if gt (div $heap 1048576) (div $memory 2097152) }}
-heap: {{ $typed }} is more than half of the memory, {{ $limit }}, and leaves too little for the page cache. Use less, or more memory
+heap: {{ $typed }} is more than half of the memory, {{ $limit }}, and leaves too little for the page cache. Use a smaller heap, or raise the memory limit
 {{- end }}
 {{- end }}
 {{- end }}

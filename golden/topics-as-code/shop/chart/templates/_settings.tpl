@@ -57,59 +57,59 @@
 {{- end }}
 {{- range $pair := list (list "log.retention.hours" "log.retention.minutes") (list "log.retention.hours" "log.retention.ms") (list "log.retention.minutes" "log.retention.ms") (list "log.roll.hours" "log.roll.ms") (list "log.roll.jitter.hours" "log.roll.jitter.ms") }}
 {{- if and (hasKey $own (first $pair)) (hasKey $all (last $pair)) }}
-{{ $path }}.{{ first $pair }}: has no effect, since {{ last $pair }} is set. Change that one, or set it to null
+{{ $path }}.{{ first $pair }}: has no effect, because {{ last $pair }} takes precedence. Use {{ last $pair }} instead, or set it to null
 {{- end }}
 {{- end }}
 {{- range $key, $most := dict "log.cleaner.min.cleanable.ratio" "1" "remote.log.manager.task.retry.jitter" "0.5" }}
 {{- $fraction := get $own $key | float64 }}
 {{- if or (lt $fraction 0.0) (gt $fraction (float64 $most)) }}
-{{ $path }}.{{ $key }}: {{ get $own $key }} is not from 0 to {{ $most }}
+{{ $path }}.{{ $key }}: {{ get $own $key }} must be between 0 and {{ $most }}
 {{- end }}
 {{- end }}
 {{- if and (regexMatch "^[+-]?0+$" (get $own "max.connections.per.ip")) (not (get $all "max.connections.per.ip.overrides" | trim)) }}
-{{ $path }}.max.connections.per.ip: 0 lets in only the hosts of max.connections.per.ip.overrides, which names none. Use at least 1
+{{ $path }}.max.connections.per.ip: 0 allows connections only from the hosts in max.connections.per.ip.overrides, which is empty. Use at least 1
 {{- end }}
 {{- if regexMatch "^[+]?0*[1-9][0-9]{0,2}$" (get $own "log.retention.ms") }}
-{{ $path }}.log.retention.ms: deletes every record after less than a second. Set log.retention.hours to {{ get $own "log.retention.ms" }}, if you mean hours
+{{ $path }}.log.retention.ms: deletes every record after less than a second. If you mean hours, set log.retention.hours to {{ get $own "log.retention.ms" }} instead
 {{- end }}
 {{- $authorizer := get $all "authorizer.class.name" | trim }}
 {{- if and (hasKey $own "authorizer.class.name") (eq $authorizer "kafka.security.authorizer.AclAuthorizer") }}
-{{ $path }}.authorizer.class.name: does not work with this cluster's way of keeping metadata. Use org.apache.kafka.metadata.authorizer.StandardAuthorizer
+{{ $path }}.authorizer.class.name: does not work with this cluster's metadata mode (KRaft or ZooKeeper). Use org.apache.kafka.metadata.authorizer.StandardAuthorizer
 {{- end }}
 {{- if and (eq $authorizer "org.apache.kafka.metadata.authorizer.StandardAuthorizer") (or (hasKey $own "authorizer.class.name") (hasKey $own "super.users") (hasKey $own "allow.everyone.if.no.acl.found")) }}
 {{- $users := get $all "super.users" }}
 {{- if not (regexMatch "^( *|[^;]*:[^;]*)(;( *|[^;]*:[^;]*))*$" $users) }}
-{{ $path }}.super.users: {{ printf "%q" $users }} is not a list of principals, and Kafka does not start. Write e.g. User:ANONYMOUS;User:admin
+{{ $path }}.super.users: {{ printf "%q" $users }} is not a list of principals, so Kafka would not start. Use a list such as User:ANONYMOUS;User:admin
 {{- else if not (or (regexMatch "(^|;) *User:ANONYMOUS *(;|$)" $users) (regexMatch "^ *(?i:true) *$" (get $all "allow.everyone.if.no.acl.found"))) }}
-{{ $path }}.authorizer.class.name: lets nobody in, not even the brokers: without TLS and logins, all of them are User:ANONYMOUS. Set super.users to User:ANONYMOUS, separated from others by ";", or allow.everyone.if.no.acl.found to true
+{{ $path }}.authorizer.class.name: would deny all access, even to the cluster's own pods (without TLS and authentication, they connect as User:ANONYMOUS). Add User:ANONYMOUS to super.users, with ";" between users, or set allow.everyone.if.no.acl.found to true
 {{- end }}
 {{- end }}
 {{- if eq (get $all "remote.log.storage.system.enable") "true" }}
 {{- if not (get $all "remote.log.storage.manager.class.name") }}
-{{ $path }}.remote.log.storage.system.enable: does not work without remote.log.storage.manager.class.name, the class that stores segments. Set it, too
+{{ $path }}.remote.log.storage.system.enable: does not work without remote.log.storage.manager.class.name, the class that stores segments. Set that class
 {{- end }}
 {{- $listener := get $all "remote.log.metadata.manager.listener.name" | trim | upper }}
 {{- if and (hasKey $own "remote.log.metadata.manager.listener.name") (not (has $listener (list "REPLICATION_TLS" "CLIENT"))) }}
-{{ $path }}.remote.log.metadata.manager.listener.name: {{ printf "%q" $listener }} is not a listener of the brokers, which do not start. Remove it, or use one of REPLICATION_TLS, CLIENT
+{{ $path }}.remote.log.metadata.manager.listener.name: {{ printf "%q" $listener }} is not a listener of the brokers, so they would not start. Remove the setting, or use one of REPLICATION_TLS, CLIENT
 {{- end }}
 {{- range $pair := list (list "log.local.retention.bytes" "log.retention.bytes" (get $all "log.retention.bytes")) (list "log.local.retention.ms" "log.retention.ms" (include "kafka-k8s.shop.retentionMillis" $all)) }}
 {{- if include "kafka-k8s.shop.keepsMore" (list (get $all (first $pair)) (last $pair)) }}
-{{ $path }}.{{ first $pair }}: brokers would keep more on their disks than Kafka keeps at all, {{ index $pair 1 }}={{ last $pair }}, and do not start. Change one of them
+{{ $path }}.{{ first $pair }}: exceeds the total retention, {{ index $pair 1 }}={{ last $pair }}, so brokers would not start. Change one of the two settings
 {{- end }}
 {{- end }}
 {{- end }}
 {{- range $key, $text := $own }}
 {{- $provider := regexFind "^\\$\\{[A-Za-z0-9_-]+:" $text | trimPrefix "${" | trimSuffix ":" }}
 {{- if and $provider (not (has $provider (get $all "config.providers" | nospace | splitList ","))) }}
-{{ $path }}.{{ $key }}: refers to the config provider {{ $provider }}, which config.providers does not name. Add it, with its class
+{{ $path }}.{{ $key }}: refers to the config provider {{ $provider }}, which is not listed in config.providers. Add the provider and its class
 {{- else if and $provider (not (get $all (printf "config.providers.%s.class" $provider))) }}
-{{ $path }}.{{ $key }}: refers to the config provider {{ $provider }}, whose class is missing: Kafka would take the reference itself for the value. Add config.providers.{{ $provider }}.class
+{{ $path }}.{{ $key }}: refers to the config provider {{ $provider }}, which has no class, so Kafka would not resolve the reference. Add config.providers.{{ $provider }}.class
 {{- end }}
 {{- end }}
 {{- $buffer := get $all "log.cleaner.dedupe.buffer.size" | default "134217728" }}
 {{- $threads := get $all "log.cleaner.threads" | default "1" | include "kafka-k8s.shop.whole" | int64 }}
 {{- if and (or (hasKey $own "log.cleaner.dedupe.buffer.size") (hasKey $own "log.cleaner.threads")) (regexMatch $number $buffer) (lt (include "kafka-k8s.shop.whole" $buffer | int64) (mul 1048577 $threads)) }}
-{{ $path }}.log.cleaner.threads: leaves less than 1Mi of log.cleaner.dedupe.buffer.size for each thread, and Kafka does not start. Use fewer, or a buffer of at least {{ mul 1048577 $threads }} bytes
+{{ $path }}.log.cleaner.threads: leaves less than 1Mi of log.cleaner.dedupe.buffer.size for each thread, so Kafka would not start. Use fewer threads, or a buffer of at least {{ mul 1048577 $threads }} bytes
 {{- end }}
 {{- end }}
 
@@ -149,7 +149,7 @@
 {{- $key := ternary "log.local.retention.bytes" "log.retention.bytes" (and (eq (get $all "remote.log.storage.system.enable") "true") (regexMatch "^[+]?[0-9]+$" (get $all "log.local.retention.bytes"))) }}
 {{- $kept := get $all $key | include "kafka-k8s.shop.whole" | int64 }}
 {{- if and (lt $kept 9223372036854775807) (gt $kept (include "kafka-k8s.shop.bytes" (last .) | int64)) }}
-{{ index . 1 }}.{{ $key }}: one partition may take {{ $kept }} bytes, more than the volume of {{ last . }} holds: the disk is full before Kafka deletes anything. Use less, or a larger volume
+{{ index . 1 }}.{{ $key }}: allows {{ $kept }} bytes per partition, but the volume holds only {{ last . }}. The disk would fill up before Kafka deletes anything. Use a lower limit or a larger volume
 {{- end }}
 {{- end }}
 

@@ -1,8 +1,8 @@
 {{ include "kafka-k8s.shop.values" . -}}
 {{- /* Renders nothing, but stops Helm with all problems. */}}
-{{- define "kafka-k8s.shop.digest" }}1c0c1b5014b0{{ end }}
-{{- if ne (include "kafka-k8s.shop.digest" .) "1c0c1b5014b0" }}
-{{- fail "1 problem(s)\n  chart shop: this umbrella chart has another one of that name, with other templates, and Helm would mix them. Give one of the two descriptions another name; fullnameOverride keeps that of a cluster that runs." }}
+{{- define "kafka-k8s.shop.digest" }}769c67384b24{{ end }}
+{{- if ne (include "kafka-k8s.shop.digest" .) "769c67384b24" }}
+{{- fail "1 problem(s)\n  chart shop: the umbrella chart contains a different chart with the same name, and Helm would mix up their templates. Rename one of the two descriptions. To keep the name of a running cluster, set fullnameOverride." }}
 {{- end }}
 {{- $problems := include "kafka-k8s.shop.problems" . | splitList "\n" | compact }}
 {{- if .Release.IsUpgrade }}

@@ -67,7 +67,7 @@ class ScalingIT {
     void aBrokerWithReplicasStays() {
         assertThatThrownBy(() -> helm.upgrade(brokers(3, 0)))
                 .hasMessageContaining("from 4 to 3 brokers")
-                .hasMessageContaining("first keep replicaCount at 4, and set leavingBrokers to 1");
+                .hasMessageContaining("First keep replicaCount at 4, and set leavingBrokers to 1");
 
         assertThat(cluster.brokers().getSpec().getReplicas()).isEqualTo(4);
     }

@@ -134,7 +134,9 @@ class ChangesPageTest {
         if (change.refused().isEmpty()) {
             return "";
         }
-        return between(change).refusals().isEmpty() ? ". Kubernetes rejects a plain `apply`" : ". Kubernetes rejects it";
+        return between(change).refusals().isEmpty()
+                ? ". Kubernetes rejects a plain `apply`"
+                : ". Kubernetes rejects it";
     }
 
     private static String kafka(Fate fate) {

@@ -26,7 +26,7 @@ final class Parity {
     /** What {@code templates/_problems.tpl} of a chart leaves to the description. All other problems both must refuse. */
     private static final Pattern OVERLOOKED = Pattern.compile(
             "[a-z]+[.]storage[.]survivesLossOf: .*|brokers[.]storage: emptyDir with a replication factor of 1 .*"
-                    + "|brokers[.]storage: directories are on the only node.*");
+                    + "|brokers[.]storage: hostPath directories require a single node.*");
 
     private final ChartFolder chart;
     private final ChartFolder withoutSchema;

@@ -60,30 +60,32 @@ class CompanionRulesTest {
         return Stream.of(
                 arguments(
                         KRAFT.companions(KafkaPixy.standard()),
-                        "companions[kafka-pixy]: keeps its consumer groups in ZooKeeper"),
+                        "companions[kafka-pixy]: requires ZooKeeper for its consumer groups"),
                 arguments(
                         SECURED.companions(KafkaPixy.standard()),
-                        "companions[kafka-pixy]: cannot log in, and without a user"),
-                arguments(KRAFT.companions(Cmak.of(IMAGE, "x")), "companions[cmak]: finds brokers in ZooKeeper"),
+                        "companions[kafka-pixy]: cannot log in to Kafka, so ACLs would deny"),
+                arguments(
+                        KRAFT.companions(Cmak.of(IMAGE, "x")),
+                        "companions[cmak]: requires ZooKeeper, but this cluster uses KRaft"),
                 arguments(
                         SECURED.companions(Cmak.of(IMAGE, "x")),
-                        "companions[cmak]: gets no user of Kafka. Use KafbatUi"),
+                        "companions[cmak]: cannot log in to Kafka, but this cluster requires a login. Use KafbatUi"),
                 arguments(
                         KafkaCluster.named("orders").companions(Telegraf.toOpenTsdb("tsdb")),
                         "companions[telegraf]: has no metrics to send."),
-                arguments(KRAFT.companions(Telegraf.to("")), "companions[telegraf]: has no section [[outputs.…]]"),
+                arguments(KRAFT.companions(Telegraf.to("")), "companions[telegraf]: has no [[outputs.…]] section"),
                 arguments(
                         KRAFT.companions(Telegraf.toOpenTsdb("http://tsdb")),
-                        "companions[telegraf]: has no valid host of OpenTSDB"),
+                        "companions[telegraf]: has an invalid OpenTSDB host"),
                 arguments(
                         KRAFT.companions(Telegraf.to("[[outputs.influxdb_v2]]\ntoken = \"${TOKEN}\"")),
-                        "companions[telegraf]: refers to a variable that nobody sets. Add envFromSecret."),
+                        "companions[telegraf]: refers to an environment variable that is not set. Add envFromSecret."),
                 arguments(
                         KRAFT.companions(Telegraf.to("[[outputs.http]]\nAuthorization = \"Bearer abcdef0123\"")),
                         "companions[telegraf].files[telegraf.conf]: contains text that looks like a secret"),
                 arguments(
                         KRAFT.companions(KafkaExporter.standard().groups("^(?!console)")),
-                        "companions[kafka-exporter]: \"^(?!console)\" is no regular expression of Go"),
+                        "companions[kafka-exporter]: \"^(?!console)\" is not a valid Go regular expression"),
                 arguments(
                         KRAFT.companions(KafkaExporter.standard().peers(NetworkPeer.ownNamespace())),
                         "companions[kafka-exporter].peers: have no effect, because the companion has no ports"),
@@ -94,7 +96,7 @@ class CompanionRulesTest {
                 arguments(KRAFT.companions(KontrolAgent.of(IMAGE)), "companions[kontrol]: has no valid masters"),
                 arguments(
                         KRAFT.companions(KontrolAgent.of(IMAGE, "a").app("a\"b")),
-                        "companions[kontrol]: has an app or a role that is no value of a label."),
+                        "companions[kontrol]: has an app or role that is not a valid label value."),
                 arguments(
                         KRAFT.companions(KafbatUi.login("a"), KafbatUi.login("b")),
                         "companions[kafbat-ui]: has the same name as another companion"),

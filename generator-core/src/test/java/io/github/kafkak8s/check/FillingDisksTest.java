@@ -73,10 +73,10 @@ class FillingDisksTest {
     void thePagesNextToTheManifestsSayHowLongRecordsStay() {
         assertThat(Generator.manifests(with(c -> c.logRetention(Duration.ofHours(36))))
                         .get("README.md"))
-                .contains("- Kafka deletes records after 36 hours, however full the disks are. See");
+                .contains("- Kafka keeps records for 36 hours, even if the disks fill up. See");
         assertThat(Generator.manifests(with(c -> c.set("log.cleanup.policy", "")))
                         .get("README.md"))
-                .doesNotContain("Kafka deletes records after");
+                .doesNotContain("Kafka keeps records for");
         assertThat(Generator.manifests(SHOP).get("OPERATIONS.md"))
                 .contains("kubectl -n kafka exec shop-broker-0 -c kafka -- df -h /var/lib/kafka/data")
                 .contains("kubectl -n kafka patch pvc data-shop-broker-0 ");

@@ -54,7 +54,7 @@ class JvmRulesTest {
         assertThatThrownBy(() -> Brokers.of(3).heapPercent(percent))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage("heapPercent: " + percent
-                        + " is not from 1 to 90; the JVM needs memory beside its heap, and Kafka half of it for the page"
+                        + " must be from 1 to 90. The JVM needs memory outside its heap, and Kafka needs half of the memory for the page"
                         + " cache");
     }
 

@@ -64,10 +64,10 @@ class DecoratedNamespaceTest {
                 .satisfiesExactly(
                         label -> assertThat(label)
                                 .startsWith("decorations[0] on Namespace/shop: metadata.labels[team]: \"data platform\""
-                                        + " is not a valid label value: "),
+                                        + " is not a valid label value. "),
                         annotation -> assertThat(annotation)
                                 .startsWith("decorations[0] on Namespace/shop: metadata.annotations[who is it]: the key"
-                                        + " is not a valid label key: "));
+                                        + " is not a valid label key. "));
     }
 
     private static List<Problem> problems(Consumer<io.fabric8.kubernetes.api.model.Namespace> change) {

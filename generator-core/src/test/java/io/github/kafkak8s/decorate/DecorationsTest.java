@@ -152,9 +152,10 @@ class DecorationsTest {
         assertThat(file(Generator.manifests(CLUSTER, decorations), BROKERS)).contains("GracePeriodSeconds: 7\n");
         assertThatThrownBy(() -> Generator.chart(CLUSTER, INFO, decorations))
                 .isInstanceOf(InvalidClusterException.class)
-                .hasMessageStartingWith("orders: 1 problem\n  decorations: no template of the chart can say this:"
+                .hasMessageStartingWith("orders: 1 problem\n  decorations: the chart cannot express this decoration:"
                         + " $.Values.terminationGracePeriodSeconds changes nothing")
-                .hasMessageEndingWith(" What a value of the chart sets, set in the description.");
+                .hasMessageEndingWith(
+                        " If a chart value controls this field, set the field in the description instead.");
     }
 
     @Test

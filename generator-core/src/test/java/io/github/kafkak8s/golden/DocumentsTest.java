@@ -21,7 +21,8 @@ class DocumentsTest {
     private static final Pattern SCRIPT = Pattern.compile("`(tools/[A-Za-z0-9./-]+)`");
     private static final Pattern PROFILE = Pattern.compile("(?<= )-P([a-z0-9]+)");
     /** The namespace of a Helm release, or of a description. */
-    private static final Pattern QUICK_START = Pattern.compile("(?:helm install .* -n |Namespace.created\\(\")([a-z-]+)");
+    private static final Pattern QUICK_START =
+            Pattern.compile("(?:helm install .* -n |Namespace.created\\(\")([a-z-]+)");
     /** In an example of a change: a file, and the lines that it gets. */
     private static final Pattern ADDED = Pattern.compile("(?m)^ (?://|#) (\\S+)\n((?:[+].*\n)+)");
 

@@ -78,7 +78,7 @@ class SnippetsTest {
                 .collect(Collectors.joining());
     }
 
-    /** A snippet as a whole file: it is a class, methods of a definition, or an expression. */
+    /** A snippet as a whole file: it is a class, only imports, methods of a definition, or an expression. */
     private static final class Source extends SimpleJavaFileObject {
         private final String text;
 
@@ -89,6 +89,8 @@ class SnippetsTest {
             String type = "class At" + offset;
             if (CLASS.matcher(code).find()) {
                 type = code;
+            } else if (code.isBlank()) {
+                type += " {}";
             } else if (code.strip().startsWith("@Override")) {
                 type = "abstract " + type + " implements io.github.kafkak8s.decorate.DecoratedClusterDefinition {\n"
                         + code + "}";

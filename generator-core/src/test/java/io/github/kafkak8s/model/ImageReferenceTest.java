@@ -75,10 +75,11 @@ class ImageReferenceTest {
         assertThat(KafkaScripts.CONFLUENT.path("kafka-storage")).isEqualTo("/usr/bin/kafka-storage");
         assertThatThrownBy(() -> new KafkaScripts("/opt/kafka/bin/", ".sh"))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("image.scripts: \"/opt/kafka/bin/\" is not an absolute path without \"..\" and a final"
+                .hasMessage("image.scripts: \"/opt/kafka/bin/\" must be an absolute path without \"..\" or a trailing"
                         + " slash; write e.g. /opt/kafka/bin");
         assertThatThrownBy(() -> new KafkaScripts("/opt/kafka/bin", "; reboot"))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("image.scripts: \"; reboot\" is not the end of a file name; write .sh, or nothing");
+                .hasMessage(
+                        "image.scripts: \"; reboot\" is not a valid file name suffix; write .sh or an empty string");
     }
 }

@@ -38,9 +38,8 @@ class OlderNetworkingTest {
         assertThat(Check.problems(CLUSTER.listeners(Listener.plaintext("client", 9092))
                         .networking(n -> n.clientPeers(NetworkPeer.namespace("shop")))))
                 .singleElement()
-                .hasToString(
-                        "networking.clientPeers: has no effect beside listeners(…), which name their own peers. Remove it, and"
-                                + " add its peers to the listener: peers(…).");
+                .hasToString("networking.clientPeers: has no effect when listeners(…) is set."
+                        + " Move these peers to the listener's peers(…).");
     }
 
     @Test

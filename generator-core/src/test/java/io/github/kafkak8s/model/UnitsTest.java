@@ -80,7 +80,7 @@ class UnitsTest {
                 "image: \"ghcr.io/Org/Kafka:4.1\" is not a valid image reference; write registry/repository:tag");
         refused(
                 () -> Image.of("a:1").volumes("/data/"),
-                "image: volume \"/data/\" is not an absolute path without \"..\" and a final slash");
+                "image: volume \"/data/\" must be an absolute path without \"..\" or a trailing slash");
         refused(
                 () -> BrokerConfig.empty().logRetention(Duration.ZERO),
                 "config.logRetention: PT0S is not between 1 millisecond and 100 years; to keep records forever, use"

@@ -225,8 +225,8 @@ class AdditionsTest {
                             .containsExactly("grpc", "http");
                 });
         assertThat(Generator.manifests(cluster).get("README.md")).contains("""
-                - `orders-broker` pods also run `proxy`: `example.com/tools:1`.
-                - `orders-broker` pods have further ports, open to everyone: `grpc` 19091, `http` 19092.
+                - `orders-broker` pods also run the container `proxy` (`example.com/tools:1`).
+                - `orders-broker` pods have additional ports, which are open to all clients: `grpc` 19091, `http` 19092.
                 """);
     }
 

@@ -155,11 +155,11 @@ class ImportRefusalsTest {
                 arguments(
                         Source.BITNAMI_22,
                         change("replicas: 3", "replicas: 3\n  replicas: 4"),
-                        "The input line 14 has the key replicas a second time"),
+                        "The input line 14 repeats the key replicas"),
                 arguments(
                         Source.BITNAMI_22,
                         change("replicas: 3", "3: replicas"),
-                        "The input line 13 has a key that is no text"),
+                        "The input line 13 has a key that is not a string"),
                 arguments(
                         Source.BITNAMI_22,
                         change("replicas: 3", "replicas: &three 3"),

@@ -278,7 +278,7 @@ class ImportTest {
     @Test
     void whatKafkaNeverKnewStopsNobody() {
         assertThat(Source.BITNAMI_17.read().page())
-                .contains("_INTERVALS_MS]` | not carried over: is not a broker key of Kafka 3.9.2. Did you mean"
+                .contains("_INTERVALS_MS]` | not carried over: is not a broker setting in Kafka 3.9.2. Did you mean"
                         + " log.retention.check.interval.ms? |");
     }
 

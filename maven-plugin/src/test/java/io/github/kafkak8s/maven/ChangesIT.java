@@ -145,7 +145,7 @@ class ChangesIT {
         assertThat(run("check").exitCode()).isZero();
         assertThat(run("generate").output())
                 .contains("payments (PaymentsKafka): unchanged in ")
-                .contains("payments (PaymentsKafka): keeps Kafka 4.2.0, which it runs. To upgrade, add .version(");
+                .contains("payments (PaymentsKafka): stays on Kafka 4.2.0. To upgrade, add .version(");
 
         edit("implements KafkaClusterDefinition {", """
                 implements KafkaClusterDefinition {
@@ -166,7 +166,7 @@ class ChangesIT {
         MavenRun refused = run("generate");
 
         assertThat(refused.exitCode()).isNotZero();
-        assertThat(refused.output()).contains("name (removed:payments): from payments to billing.");
+        assertThat(refused.output()).contains("name (removed:payments): changes from payments to billing.");
         assertThat(refused.output()).contains("a cluster that runs from deploy/payments. If no cluster runs");
         assertThat(project.resolve("deploy/billing")).doesNotExist();
     }

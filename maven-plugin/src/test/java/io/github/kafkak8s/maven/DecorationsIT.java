@@ -122,7 +122,7 @@ class DecorationsIT {
 
         assertThat(run.exitCode()).isNotZero();
         assertThat(run.output())
-                .contains("mine: 1 problem\n[ERROR]   decorations: no template of the chart can say this:")
+                .contains("mine: 1 problem\n[ERROR]   decorations: the chart cannot express this decoration:")
                 .doesNotContain("\tat ");
         assertThat(MavenRun.of(project, "kafka-k8s:generate", "-Dkafka-k8s.chart=false")
                         .exitCode())

@@ -68,7 +68,7 @@ class EnvironmentsIT {
         assertThat(refused.output())
                 .contains(
                         "production/dev (Production) and staging/dev (Staging) both render StatefulSet kafka-dev/dev-broker")
-                .contains("override kubernetesCluster() in both definitions");
+                .contains("override kubernetesCluster() in both descriptions");
 
         write("Staging", "", "@Override public String kubernetesCluster() { return \"test\"; }");
         MavenRun apart = run("validate");

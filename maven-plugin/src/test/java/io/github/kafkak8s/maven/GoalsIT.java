@@ -127,7 +127,7 @@ class GoalsIT {
         assertThat(run.exitCode()).isNotZero();
         assertThat(run.output()).contains("config.numPartitions: -4 is less than 1", """
                         dev (DevKafka): 1 problem
-                        [ERROR]   brokers.storage: emptyDir with a replication factor of 1 loses all records with one pod.""", """
+                        [ERROR]   brokers.storage: emptyDir with a replication factor of 1 loses all of a broker's records when its pod is deleted.""", """
                         even (EvenKafka): 1 problem
                         [ERROR]   brokers.count: 2 is even; a quorum of 2 survives no more failures than one of 1.""");
         assertThat(project.resolve("target/kafka-k8s")).doesNotExist();

@@ -94,7 +94,7 @@ class PlanIT {
         assertThat(project.resolve("plan.md"))
                 .content()
                 .contains("| rolling-restart | StatefulSet `payments-broker` |")
-                .contains("### audit (AuditKafka)", "This is a new cluster, since no manifests of it were found.")
+                .contains("### audit (AuditKafka)", "No earlier manifests were found, so this plan is for a new cluster.")
                 .contains("### old", "tools that prune delete the whole cluster");
         assertThat(project.resolve("target/plan.json")).content().contains("\"effect\": \"rolling-restart\"");
     }

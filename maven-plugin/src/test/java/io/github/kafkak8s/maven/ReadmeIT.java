@@ -69,7 +69,7 @@ class ReadmeIT {
 
         MavenRun verify = MavenRun.withoutCharts(folder, "verify");
         assertThat(verify.exitCode()).as(verify.output()).isZero();
-        assertThat(verify.output()).contains("is what the description renders.");
+        assertThat(verify.output()).contains("manifests is up to date.");
     }
 
     @Test

@@ -141,8 +141,7 @@ public final class ApplicationRules {
                         + " Add Listener.scram(\"internal\", 9095).");
         here.addIf(
                 login.listener().isOutside(),
-                "advertises addresses outside Kubernetes, but the application runs inside. "
-                        + fix);
+                "advertises addresses outside Kubernetes, but the application runs inside. " + fix);
         here.addIf(
                 login.user().isEmpty()
                         && layout.hasAcls()

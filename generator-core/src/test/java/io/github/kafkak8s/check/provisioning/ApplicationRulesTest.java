@@ -165,7 +165,8 @@ class ApplicationRulesTest {
 
     @Test
     void withoutAListenerInsideTheFixIsToAddOne() {
-        KafkaCluster outside = SECURED.listeners(Listener.scram("public", 9094).access(Access.loadBalancers("example.com")))
+        KafkaCluster outside = SECURED.listeners(
+                        Listener.scram("public", 9094).access(Access.loadBalancers("example.com")))
                 .applications(BILLING.listener("client"));
 
         assertThat(problems(outside))

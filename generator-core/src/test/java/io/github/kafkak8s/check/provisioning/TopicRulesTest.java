@@ -250,7 +250,8 @@ class TopicRulesTest {
     void impossibleValuesAreRefusedWhereTheyStand() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> ORDERS.retention(Duration.ofSeconds(Long.MAX_VALUE)))
-                .withMessageEndingWith("is more than 100 years; for ever is config(\"retention.ms\", \"-1\")");
+                .withMessageEndingWith(
+                        "is more than 100 years; to keep records forever, use config(\"retention.ms\", \"-1\")");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> TopicLimits.none().partitions(0))
                 .withMessage("limits.partitions: 0 is less than 1; leave it out for no limit");

@@ -53,7 +53,7 @@ class BrokenDefinitionsTest extends CompiledDefinitions {
                 .containsExactly(
                         "com.acme.Wrong failed at line 5: config.logCleanerThreads: 0 is less than 1",
                         "com.acme.Wrong failed at line 6: config.numPartitions: -4 is less than 1",
-                        "com.acme.Wrong failed at line 7: config.leaderImbalanceRatio: 7.0 is not from 0 to 1; 10 percent is"
+                        "com.acme.Wrong failed at line 7: config.leaderImbalanceRatio: 7.0 is not between 0 and 1; for 10 percent, write"
                                 + " 0.1");
     }
 
