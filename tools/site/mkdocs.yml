@@ -68,6 +68,9 @@ nav:
     - From ZooKeeper to KRaft: docs/migration.md
     - Update kafka-k8s: docs/updating.md
   - Reference:
+    - Chart values: docs/reference/chart-values.md
+    - Maven goals and parameters: docs/reference/maven-goals.md
+    - Metrics: docs/reference/metrics.md
     - Java options (Javadoc):
       - Cluster: docs/reference/cluster.md
       - Brokers: docs/reference/brokers.md
@@ -78,9 +81,6 @@ nav:
       - Pods: docs/reference/pods.md
       - Topics and applications: docs/reference/topics.md
       - Metrics and companions: docs/reference/companions.md
-    - Chart values: docs/reference/chart-values.md
-    - Maven goals and parameters: docs/reference/maven-goals.md
-    - Metrics: docs/reference/metrics.md
   - About:
     - Supported versions: docs/tests.md
     - Safeguards: docs/safeguards.md

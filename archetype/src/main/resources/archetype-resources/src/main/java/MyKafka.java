@@ -10,6 +10,6 @@ public final class MyKafka implements KafkaClusterDefinition {
                 .namespace(Namespace.created("kafka"))
                 .brokers(Brokers.of(3))
                 .topics(Topic.named("orders").partitions(3))
-                .small(); // at the end: lowers CPU, memory and volumes to fit a laptop
+                .small(); // Call this last. It shrinks the cluster to fit a laptop.
     }
 }

@@ -74,11 +74,12 @@ public record Brokers(
     }
 
     /**
-     * Changes the number of brokers. With {@link KRaft#combined()}, this is also the size of the controller quorum.
+     * Changes the number of brokers. With {@link KRaft#combined()}, this is also the size of the controller quorum, so you cannot change it
+     * on a running cluster.
      *
-     * <p>Caution: with three or more brokers, {@code min.insync.replicas} defaults to 2, but existing topics keep their
-     * replication factor. Topics with a factor of 2 then reject writes with {@code acks=all} while a broker restarts.
-     * Raise their replication factor before you add brokers.
+     * <p>Caution: when you grow from two brokers to three or more, the default {@code min.insync.replicas} rises to 2, but existing topics
+     * keep their replication factor. Topics with a factor of 2 then reject writes with {@code acks=all} while a broker restarts. Raise
+     * their replication factor before you add brokers.
      */
     public Brokers count(int count) {
         return Copy.with(this, Brokers::count, count);
@@ -140,8 +141,8 @@ public record Brokers(
     }
 
     /**
-     * Stores KRaft's metadata log on a separate volume named {@code metadata}, so that records cannot fill up the log's
-     * disk. Sets {@code metadata.log.dir} to a folder in {@code /var/lib/kafka/metadata}. Not available with ZooKeeper.
+     * Stores KRaft's metadata log on a separate volume named {@code metadata}, so that it still has space when topics fill the data volume.
+     * Sets {@code metadata.log.dir} to a folder in {@code /var/lib/kafka/metadata}. Not available with ZooKeeper.
      *
      * <p>Caution: never add this volume to running brokers. Kafka would find the old log next to the records and fail
      * to start. In combined mode, never remove the volume, because the controllers would lose the record of their

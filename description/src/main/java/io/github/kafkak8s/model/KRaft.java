@@ -12,8 +12,9 @@ import java.time.Duration;
  * {@code KRaft.combined} to {@link KafkaCluster#coordination}. By default, the quorum is static, which means that
  * {@code controller.quorum.voters} lists every controller.
  *
- * <p>Caution: never change the size of a static quorum in a running cluster. New controllers with empty logs could form
- * a majority and elect their own leader. To change the size safely, use {@link Dedicated#dynamicQuorum}.
+ * <p>Caution: never change the size of a static quorum in a running cluster. New controllers with empty logs could form a majority and
+ * elect their own leader. With dedicated controllers and Kafka 4.2 or newer, {@link Dedicated#dynamicQuorum} lets you change the size
+ * safely.
  *
  * @see <a href="https://kafka.apache.org/documentation/#kraft">Kafka: KRaft</a>
  */

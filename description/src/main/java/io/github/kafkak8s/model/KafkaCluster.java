@@ -117,8 +117,8 @@ public record KafkaCluster(
     }
 
     /**
-     * Sets the Kafka version. Without this option, a new cluster gets the newest version. A running cluster keeps the version in its generated
-     * manifests, even after you update kafka-k8s.
+     * Sets the Kafka version. Without this option, a new cluster gets the newest version. For an existing cluster, {@code generate} reuses
+     * the version from the earlier manifests, so updating kafka-k8s does not upgrade Kafka.
      *
      * <p>Caution: after you upgrade a KRaft cluster, it keeps its old feature levels. To raise them, run the {@code kafka-features.sh upgrade}
      * command that {@code generate} prints. After that command, you cannot downgrade.
@@ -151,14 +151,13 @@ public record KafkaCluster(
     }
 
     /**
-     * Adds a pool of brokers in a separate StatefulSet, with its own disks, nodes, resources or zones. Example:
-     * {@code brokerPool("bulk", Brokers.of(3).firstNodeId(100))}. Clients reach all brokers through the same bootstrap Service. The pool
-     * inherits the {@linkplain Brokers#config settings} of {@link #brokers}, except for {@code log.dirs} and the settings that the pool
-     * overrides.
+     * Adds a pool of brokers in a separate StatefulSet, with its own disks, nodes, resources or zones. Example: {@code brokerPool("bulk",
+     * Brokers.of(3).firstNodeId(100))}. Clients reach all brokers through the same bootstrap Service. The pool inherits the {@linkplain
+     * Brokers#config Kafka settings} of the main brokers, except for {@code log.dirs} and the settings that the pool overrides.
      *
      * <p>Caution: Kafka spreads new partitions over all brokers, regardless of their size. When a change affects all pools, they take turns
-     * restarting brokers. Each broker waits up to three minutes per pool for other replicas to catch up. If your replicas need longer, apply the
-     * StatefulSets one at a time.
+     * restarting brokers. Before a broker stops, it waits for other replicas to catch up. The longest wait is three minutes times the
+     * number of pools. If your replicas need longer, apply the StatefulSets one at a time.
      *
      * @param name becomes part of the names of the pool's objects. Use lower-case letters, digits and {@code -}
      * @param brokers the pool's brokers. Their {@linkplain Brokers#firstNodeId ids} must be unique in the cluster
@@ -271,9 +270,10 @@ public record KafkaCluster(
      *   <li>Each container requests at most 100m of CPU and 768 MiB of memory, and has no CPU limit. A heap that no longer fits is reduced.
      *   <li>Claims request at most 1 GiB from the default StorageClass, are {@code ReadWriteOnce}, and are retained. No StorageClass is
      *       generated.
-     *   <li>New claims replace existing claims, host directories and local disks. An emptyDir is stored on disk, and {@code survivesLossOf} is
-     *       ignored.
-     *   <li>Pods can run on any node, and are separated and spread only where possible. They use the default priority, scheduler and runtime.
+     *   <li>If the description uses {@code existingClaim}, {@code hostPath} or {@code local}, the pods get ordinary claims instead. An
+     *       emptyDir is stored on disk, and {@code survivesLossOf} is ignored.
+     *   <li>Pods can run on any node. Required anti-affinity and spread rules become preferences. Pods use the default priority, scheduler
+     *       and runtime.
      *   <li>Racks, Prometheus Operator objects, load balancers and Gateways are left out. Node ports are kept, so a second cluster needs
      *       different ports.
      *   <li>If you set {@code log.retention.bytes}, it is capped at 512 MiB. If you set the log cleaner's buffer, it is capped at 128 MiB.

@@ -26,9 +26,9 @@ public interface KafkaClusterDefinition {
     }
 
     /**
-     * Returns the name of the Kubernetes cluster that you deploy to, such as the name of its {@code kubectl} context.
-     * The name appears only in {@code inventory.sha256}. By default, all descriptions are for the same Kubernetes
-     * cluster.
+     * Returns the name of the Kubernetes cluster that you deploy to, such as the name of its {@code kubectl} context. The name does not
+     * affect any Kubernetes object. It only tells {@code generate} which descriptions share a Kubernetes cluster. By default, all
+     * descriptions are for the same Kubernetes cluster.
      *
      * <p>Two descriptions for one Kubernetes cluster must not generate the same object, such as {@code orders-broker}
      * in the namespace {@code kafka}. The second object would replace the first.

@@ -99,9 +99,9 @@ public sealed interface Metrics {
         }
 
         /**
-         * Sets the path of {@code jmx_prometheus_standalone.jar} in the image. If the file name contains
-         * {@code javaagent}, the sidecar runs the file as an agent. In that case, the path may contain the wildcards
-         * {@code *} and {@code ?}, as in {@link JavaAgent#jar}.
+         * Sets the path of {@code jmx_prometheus_standalone.jar} in the image. You can also name the agent's jar, whose file name contains
+         * {@code javaagent}. The sidecar then loads the agent into its own JVM. In that case, the path may contain the wildcards {@code *}
+         * and {@code ?}, as in {@link JavaAgent#jar}.
          */
         public JmxSidecar jar(String jar) {
             return Copy.with(this, JmxSidecar::jar, jar);

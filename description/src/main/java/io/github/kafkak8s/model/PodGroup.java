@@ -275,11 +275,12 @@ public sealed interface PodGroup<G extends PodGroup<G>> extends Extensible<G>
      * Sets the time allowed for a clean shutdown, in whole seconds. A broker that is killed before it finishes must recover its logs at the next
      * start. Default: two minutes for Kafka, and 30 seconds for ZooKeeper.
      *
-     * <p>{@code terminationGracePeriodSeconds} is longer, because a pod waits before it shuts down. A broker waits up to three minutes per pool
-     * for the other replicas to be in sync. A controller or ZooKeeper server waits up to ten minutes for the other members to form a majority.
+     * <p>{@code terminationGracePeriodSeconds} is longer, because a pod waits before it shuts down. A broker waits for the other replicas
+     * to be in sync, at most three minutes times the number of pools. A controller or ZooKeeper server waits up to ten minutes for the
+     * other members to form a majority.
      *
-     * @param shutdownGrace at least 5 seconds for brokers, and at least 20 for controllers and ZooKeeper servers. Those keep running for the
-     *     first 15 seconds, because brokers that stop at the same time need them
+     * @param shutdownGrace at least 5 seconds for brokers, and at least 20 for controllers and ZooKeeper servers. Controllers and ZooKeeper
+     *     servers delay their shutdown by 15 seconds, because brokers that are also stopping still need them
      */
     default G shutdownGrace(Duration shutdownGrace) {
         return pods(pods().timing(Copy.with(pods().timing(), PodSettings.Timing::shutdownGrace, shutdownGrace)));

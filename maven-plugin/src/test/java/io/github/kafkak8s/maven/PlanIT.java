@@ -94,7 +94,8 @@ class PlanIT {
         assertThat(project.resolve("plan.md"))
                 .content()
                 .contains("| rolling-restart | StatefulSet `payments-broker` |")
-                .contains("### audit (AuditKafka)", "No earlier manifests were found, so this plan is for a new cluster.")
+                .contains(
+                        "### audit (AuditKafka)", "No earlier manifests were found, so this plan is for a new cluster.")
                 .contains("### old", "tools that prune delete the whole cluster");
         assertThat(project.resolve("target/plan.json")).content().contains("\"effect\": \"rolling-restart\"");
     }

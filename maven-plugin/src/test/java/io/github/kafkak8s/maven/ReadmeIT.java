@@ -37,21 +37,26 @@ class ReadmeIT {
     @Test
     void theStepsBeforeProductionAreNotRefused() throws IOException, InterruptedException {
         createProject();
-        assertThat(MavenRun.withoutCharts(folder, "kafka-k8s:generate").exitCode()).isZero();
+        assertThat(MavenRun.withoutCharts(folder, "kafka-k8s:generate").exitCode())
+                .isZero();
         String readme = Files.readString(MavenRun.root().resolve("README.md"));
         String steps = readme.substring(readme.indexOf("## Before production"));
-        String removal = steps.lines().filter(line -> line.startsWith("rm ")).findFirst().orElseThrow();
+        String removal =
+                steps.lines().filter(line -> line.startsWith("rm ")).findFirst().orElseThrow();
         String controllers = ".coordination(KRaft.dedicated(3))";
         assertThat(steps).contains("Remove `.small()`", "Add `" + controllers + "`");
 
-        Process shell = new ProcessBuilder("bash", "-c", removal).directory(folder.toFile()).start();
+        Process shell = new ProcessBuilder("bash", "-c", removal)
+                .directory(folder.toFile())
+                .start();
         assertThat(shell.waitFor()).isZero();
         Path description = folder.resolve("src/main/java/com/example/MyKafka.java");
         Files.writeString(description, Files.readString(description).replace(".small()", controllers));
         MavenRun generate = MavenRun.withoutCharts(folder, "kafka-k8s:generate");
 
         assertThat(generate.exitCode()).as(generate.output()).isZero();
-        assertThat(folder.resolve("deploy/my-kafka/manifests/60-statefulset-my-kafka-controller.yaml")).exists();
+        assertThat(folder.resolve("deploy/my-kafka/manifests/60-statefulset-my-kafka-controller.yaml"))
+                .exists();
     }
 
     @Test

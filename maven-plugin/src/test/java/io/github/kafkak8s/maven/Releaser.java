@@ -40,7 +40,8 @@ record Releaser(Path home, Path key, String umask, String options) {
                         .formatted(System.getProperty("projectVersion"), version));
         run(
                 sources(),
-                "perl -pi -e 's|<repository.url.*|<repository.url>%s</repository.url>|' pom.xml".formatted(REPOSITORY_URL));
+                "perl -pi -e 's|<repository.url.*|<repository.url>%s</repository.url>|' pom.xml"
+                        .formatted(REPOSITORY_URL));
     }
 
     void maven(Path project, String arguments) throws IOException, InterruptedException {

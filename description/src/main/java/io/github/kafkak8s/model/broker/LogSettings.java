@@ -14,8 +14,8 @@ public interface LogSettings<S extends Settings<S>> extends Settings<S> {
      * Sets how long Kafka keeps records. Writes {@code log.retention.ms}, which a topic can override with
      * {@code retention.ms}. Kafka's default is 7 days.
      *
-     * <p>Caution: Kafka never deletes the segment that it is writing to. In a partition with little traffic, records
-     * stay until {@link #logRoll} closes that segment.
+     * <p>Caution: Kafka deletes a segment only when its newest record has expired. In a partition with little traffic, older records can
+     * therefore stay longer. {@link #logRoll} limits how long Kafka writes to one segment.
      *
      * @throws IllegalArgumentException unless the duration is between 1 ms and 100 years, in whole milliseconds
      */

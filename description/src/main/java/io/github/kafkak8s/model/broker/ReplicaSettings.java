@@ -33,9 +33,9 @@ public interface ReplicaSettings<S extends Settings<S>> extends Settings<S> {
     }
 
     /**
-     * Sets the fraction of a broker's preferred partitions that other brokers may lead before Kafka moves leadership
-     * back. For example, {@code 0.1} means 10%. Writes {@code leader.imbalance.per.broker.percentage} as a percentage.
-     * Kafka's default is 10%.
+     * Sets when Kafka rebalances leaders. Each broker is the preferred leader of some partitions. If other brokers lead more than this
+     * fraction of those partitions, Kafka moves leadership back. For example, {@code 0.1} means 10%. Writes {@code
+     * leader.imbalance.per.broker.percentage} as a percentage. Kafka's default is 10%.
      *
      * <p>Caution: this setting applies only to Kafka 3.9 with ZooKeeper. KRaft moves the leadership of every partition
      * back, so {@code generate} refuses the setting with KRaft.

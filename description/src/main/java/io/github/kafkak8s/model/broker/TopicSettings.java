@@ -95,8 +95,8 @@ public interface TopicSettings<S extends Settings<S>> extends Settings<S> {
      * {@code log.message.timestamp.type}, which a topic can override with {@code message.timestamp.type}. Kafka's
      * default is {@link TimestampType#CREATE_TIME}.
      *
-     * <p>Caution: retention is based on this timestamp. With the default, Kafka immediately deletes the records of a
-     * producer whose clock is years behind.
+     * <p>Caution: retention is based on this timestamp. With the default, records from a producer whose clock is years behind count as
+     * expired as soon as they arrive.
      */
     default S messageTimestampType(TimestampType type) {
         return set("log.message.timestamp.type", ValueTexts.word("messageTimestampType", type));

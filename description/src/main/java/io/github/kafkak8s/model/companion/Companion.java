@@ -58,8 +58,8 @@ public interface Companion<C extends Companion<C>> {
     /**
      * Returns whether the companion runs as a sidecar in each broker pod, instead of in its own Deployment.
      *
-     * <p>Caution: a broker pod is ready only while all its containers run. Start the program with {@link #restarting}, so that the broker
-     * stays ready if the program exits.
+     * <p>Caution: a broker pod is ready only while all its containers run. Wrap the container's command with the method {@link
+     * #restarting}, so that the broker stays ready if the program exits.
      */
     default boolean isSidecar() {
         return false;

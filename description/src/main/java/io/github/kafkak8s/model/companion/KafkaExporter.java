@@ -17,9 +17,9 @@ import java.util.regex.PatternSyntaxException;
 import java.util.stream.Stream;
 
 /**
- * Kafka exporter provides the offsets and lag of consumer groups as Prometheus metrics, such as {@code kafka_consumergroup_lag_sum}. It
- * serves them on port 9308, named {@code metrics}. In a cluster with TLS, the exporter logs in as a user that can describe all topics and
- * groups, but cannot read records.
+ * Kafka exporter provides the offsets and lag of consumer groups as Prometheus metrics, such as {@code kafka_consumergroup_lag}. It serves
+ * them on port 9308, named {@code metrics}. In a cluster with TLS, the exporter logs in as a user that can describe all topics and groups,
+ * but cannot read records.
  *
  * @param settings image, resources and peers
  * @param groups regular expression for consumer groups
@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  */
 public record KafkaExporter(CompanionSettings settings, String groups, String topics)
         implements Companion<KafkaExporter> {
-    /** The name of this companion. It follows the cluster name in the names of the exporter's pods. */
+    /** The name of this companion. Its pods are named {@code CLUSTER-kafka-exporter-…}. */
     public static final String NAME = "kafka-exporter";
 
     private static final int PORT = 9308;

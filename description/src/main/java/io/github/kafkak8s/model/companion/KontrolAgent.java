@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * The Kontrol agent runs in each broker pod, in Kontrol's {@code slave} mode, and sends a keepalive to its masters every few seconds. It
- * listens on port 8000. By default, all pods in the cluster's namespace may connect.
+ * Kontrol is Unity's tool for tracking pods and running commands in them. Its agent runs in each broker pod, and reports to Kontrol's
+ * servers, called masters, every few seconds. The agent listens on port 8000. By default, all pods in the cluster's namespace may connect.
  *
  * <p>Caution: the masters can run any command in the agent's container.
  *

@@ -63,7 +63,7 @@ public record Monitoring(
                 .withoutIdleLabels();
     }
 
-    /** Removes the monitoring {@linkplain #label labels} if no PodMonitor, PrometheusRule or dashboard is generated to carry them. */
+    /** Discards the labels that you set with {@link #label} if the PodMonitor, the alerts and the dashboard are all turned off. */
     public Monitoring withoutIdleLabels() {
         return hasObjects() ? this : labels(Collections.emptySortedMap());
     }

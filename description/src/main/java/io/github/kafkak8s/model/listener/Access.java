@@ -147,8 +147,8 @@ public sealed interface Access {
      * Exposes the listener outside Kubernetes through addresses that you manage yourself. Each broker advertises one address, and no
      * Service is generated. Use this option for a proxy, or for the load balancers and Services of a cluster that you take over.
      *
-     * <p>Caution: each address must forward to the listener's port on one specific pod, on whichever node that pod runs. A Service with the
-     * selector {@code statefulset.kubernetes.io/pod-name} does this. Before you add a broker, add its address.
+     * <p>Caution: each address must always reach the listener's port of the same broker pod, even after the pod moves to another node. A
+     * Service with the selector {@code statefulset.kubernetes.io/pod-name} does this. Before you add a broker, add its address.
      *
      * @param each one host and port per broker, such as {@code kafka-0.example.com:9094} or {@code [2001:db8::21]:9094}. List the main
      *     brokers by ordinal, starting at 0, and then the brokers of the pools. With TLS, the certificate must be valid for these hosts.

@@ -9,8 +9,8 @@ import java.util.Optional;
  * When you take over an installation, {@code Inherited} describes how its pods connect to each other. The new pods connect in the same way,
  * so that old and new pods can run side by side.
  *
- * <p>These connections do not use TLS, and are meant to be temporary. Remove {@code inherited(…)} in the last
- * {@linkplain Security#step step} of turning on TLS, or while all pods are stopped.
+ * <p>These connections do not use TLS, and are meant to be temporary. When you turn on TLS, remove {@code inherited(…)} in the same change
+ * that removes {@link Security#step}. Without TLS, you can remove it only while all pods are stopped.
  *
  * @param listener the name of the inter-broker listener, {@code inter.broker.listener.name}
  * @param port the port of the inter-broker listener

@@ -74,8 +74,8 @@ public record Security(
     }
 
     /**
-     * Makes the new pods use the same inter-broker listener and logins as the installation that you take over. Remove this option in the
-     * last {@linkplain #step step} of turning on TLS.
+     * Makes the new pods use the same inter-broker listener and logins as the installation that you take over. Keep this option until you
+     * turn on TLS. Then remove it in the same change that removes {@link #step}.
      *
      * <p>Caution: without this option, old and new brokers cannot replicate from each other during the rolling update.
      */

@@ -162,8 +162,8 @@ public record Placement(
      * Prefers nodes that run the cluster's ZooKeeper or controller pods, which saves network hops. Applies only to brokers, and only if the
      * cluster has such pods. Writes {@code affinity.podAffinity.preferred…}.
      *
-     * <p>Caution: each ZooKeeper or controller pod on a node adds to the preference for that node. Many such pods can outweigh
-     * {@link #preferSeparate}, but never {@link #separate}.
+     * <p>Caution: if one node runs many ZooKeeper or controller pods, several brokers can end up on that node despite {@link
+     * #preferSeparate}. To prevent this, use {@link #separate}.
      */
     public Placement preferCoordinationNodes() {
         return Copy.with(this, Placement::nearCoordination, true);

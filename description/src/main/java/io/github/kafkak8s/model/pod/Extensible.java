@@ -47,7 +47,7 @@ public interface Extensible<G> {
 
     /**
      * Adds a port to the main container, for an image that serves something in addition to Kafka. Writes {@code ports} in the container and
-     * in the headless Service. NetworkPolicies allow the same clients on this port as on the metrics port.
+     * in the headless Service. NetworkPolicies allow all clients to connect to this port.
      */
     default G port(String name, int number) {
         return additions(added -> added.port(new NamedPort(name, number)));

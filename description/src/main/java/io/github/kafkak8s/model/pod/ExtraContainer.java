@@ -78,7 +78,7 @@ public record ExtraContainer(
 
     /**
      * Adds a port that other pods can connect to. Writes {@code ports} in the container and in the headless Service. NetworkPolicies allow
-     * the same clients on this port as on the metrics port. You do not need to declare ports that are used only inside the pod.
+     * all clients to connect to this port. You do not need to declare ports that are used only inside the pod.
      */
     public ExtraContainer port(String portName, int number) {
         return Copy.with(this, ExtraContainer::ports, Copy.plus(ports, new NamedPort(portName, number)));

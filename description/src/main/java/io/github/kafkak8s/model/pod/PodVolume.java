@@ -35,8 +35,8 @@ public sealed interface PodVolume {
 
     /**
      * Provides a Kubernetes API token for the pods' ServiceAccount, together with the API server's certificate and the namespace. Mount the
-     * volume at {@link #TOKEN_DIR}. If another tool injects a container, you can refer to this volume in that tool's annotation. Writes a
-     * {@code projected} volume.
+     * volume at {@link #TOKEN_DIR}. If an injector such as Vault's needs the token, pass this volume's name in the injector's pod
+     * annotation. Writes a {@code projected} volume.
      *
      * <p>Only containers that mount the volume can call the API server, and your RoleBindings determine their permissions. The token is
      * valid for ten minutes, and the kubelet renews it.

@@ -34,8 +34,8 @@ public record Resources(Cpu cpu, Size memory, Optional<Cpu> cpuLimit) {
      * Kubernetes throttles the container even on an idle node. Writes {@code resources.limits.cpu}.
      *
      * <p>Such a quota rejects a pod if any of its containers has no limit. So if the brokers have a CPU limit, every container of the
-     * cluster gets one. Controllers and ZooKeeper servers get the brokers' limit. Other containers get one core, or their CPU request if
-     * that is larger.
+     * cluster gets one. Pools, controllers and ZooKeeper servers get the brokers' limit. Other containers get one core, or their CPU
+     * request if that is larger.
      */
     public Resources cpuLimit(Cpu cpuLimit) {
         return Copy.withPresent(this, Resources::cpuLimit, cpuLimit);

@@ -160,8 +160,8 @@ public record Application(
 
     /**
      * Declares the subject of a client certificate that you provide yourself, in RFC 2253 format, such as {@code CN=billing,O=shop}.
-     * Applies only to listeners with {@linkplain io.github.kafkak8s.model.listener.Listener#mutualTls mutual TLS}. By default, cert-manager
-     * issues the application's certificate, provided that it also issues the listener's certificate.
+     * Applies only to listeners with {@linkplain io.github.kafkak8s.model.listener.Listener#mutualTls mutual TLS}. If cert-manager issues
+     * the listener's certificate, it also issues the application's certificate, and you do not need this option.
      */
     public Application subject(String subject) {
         return Copy.withPresent(this, Application::subject, subject);

@@ -76,8 +76,9 @@ public record Provisioning(
     }
 
     /**
-     * Runs a Job that moves replicas whenever you change the number of brokers. The Job fills new brokers, and empties the
-     * {@linkplain io.github.kafkak8s.model.Brokers#leaving brokers that you remove}. It also spreads each partition's replicas over racks.
+     * Runs a Job that moves replicas whenever you change the number of brokers. The Job fills new brokers. Before you remove brokers, mark
+     * them with {@link io.github.kafkak8s.model.Brokers#leaving}, so that the Job empties them. The Job also spreads each partition's
+     * replicas over racks.
      *
      * <p>The Job balances the number of replicas and leaders per broker, not the amount of data. It moves 100 partitions at a time, and
      * resumes if it is interrupted.

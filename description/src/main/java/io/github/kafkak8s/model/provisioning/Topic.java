@@ -55,8 +55,8 @@ public record Topic(
     }
 
     /**
-     * Sets the number of replicas of each partition. Default: 3, or the number of brokers if there are fewer. If your environments have
-     * different numbers of brokers, keep the default.
+     * Sets the number of replicas of each partition. The default is the brokers' {@code default.replication.factor}, which is normally 3,
+     * or the number of brokers if there are fewer. If your environments have different numbers of brokers, keep the default.
      *
      * <p>Caution: the Job cannot change the replication factor of an existing topic. It fails instead, and its log names the tool that
      * moves replicas.
@@ -77,7 +77,7 @@ public record Topic(
         return config("retention.ms", Long.toString(retention.toMillis()));
     }
 
-    /** Limits the size of each partition, not counting its newest segment. Writes {@code retention.bytes}. */
+    /** Limits the size of each partition. A partition can exceed the limit by up to one segment. Writes {@code retention.bytes}. */
     public Topic retentionPerPartition(Size size) {
         return config("retention.bytes", Long.toString(size.bytes()));
     }

@@ -124,8 +124,9 @@ public record Claim(
      * Adds an annotation to the claims of a new StatefulSet. An existing StatefulSet keeps its old annotations, because Kubernetes does not
      * update claim templates.
      *
-     * <p>Caution: by default, annotations keep Argo CD and Flux from deleting the claims. You override this protection if you set
-     * {@code kustomize.toolkit.fluxcd.io/prune}, or {@code argocd.argoproj.io/sync-options} with {@code Prune} or {@code Delete}.
+     * <p>Caution: kafka-k8s adds its own annotations, which keep Argo CD and Flux from deleting the claims. For Flux, {@code
+     * kustomize.toolkit.fluxcd.io/prune} overrides this protection. For Argo CD, {@code Prune} or {@code Delete} in {@code
+     * argocd.argoproj.io/sync-options} overrides it.
      */
     public Claim annotation(String key, String value) {
         return Copy.with(this, Claim::annotations, Copy.plus("storage", annotations, key, value));
