@@ -33,8 +33,7 @@ final class LossBudget {
         Map<String, String> settings = ServerProperties.replication(layout.cluster());
         int factor = number(settings.get("default.replication.factor"));
         int minimum = number(settings.get("min.insync.replicas"));
-        // Brokers that are controllers, too, lose metadata and votes with their disks.
-        int votes = layout.brokers().isQuorum() ? (layout.brokers().group().count() - 1) / 2 : Integer.MAX_VALUE;
+        int votes = votes(layout.brokers());
         int down = Math.min(factor - minimum, votes);
         if (factor > 0 && minimum > 0) {
             page.item((down > 0
@@ -63,6 +62,11 @@ final class LossBudget {
                 .forEach(podSet -> page.item(nodes(podSet)));
     }
 
+    /** How many of these brokers the quorum can do without. Brokers that are also controllers lose metadata and votes with their disks. */
+    private static int votes(PodSet brokers) {
+        return brokers.isQuorum() ? (brokers.group().count() - 1) / 2 : Integer.MAX_VALUE;
+    }
+
     private static String lostDisks(int inSync, int always) {
         if (inSync == always) {
             return always == 0
@@ -86,7 +90,7 @@ final class LossBudget {
                 .ifPresent(pods -> page.item(
                         "The description requires " + name + " to survive the loss of " + together(pods) + "."));
         if (broker) {
-            copies(page, ServerProperties.replication(podSet.cluster()));
+            copies(page, ServerProperties.replication(podSet.cluster()), votes(podSet));
         }
         if (podSet.isQuorum()) {
             int voters = podSet.group().count();
@@ -108,24 +112,26 @@ final class LossBudget {
                         : "."));
     }
 
-    private static void copies(Page page, Map<String, String> settings) {
+    private static void copies(Page page, Map<String, String> settings, int votes) {
         int factor = number(settings.get("default.replication.factor"));
         int minimum = number(settings.get("min.insync.replicas"));
         if (factor < 1 || minimum < 1) {
             return;
         }
-        page.item("New topics have " + factor
-                        + (factor == 1
-                                ? " replica, so if you lose a pod, you lose its records."
-                                : " replicas. If all replicas are in sync, records survive the loss of any "
-                                        + together(factor - 1) + ". Topics with fewer replicas tolerate fewer losses."))
+        int lost = Math.min(factor - 1, votes);
+        int down = Math.min(factor - minimum, votes);
+        page.item("New topics have " + factor + (factor == 1 ? " replica" : " replicas")
+                        + (lost == 0
+                                ? (factor == 1 ? ", so" : ", but") + " if you lose a pod, you lose its records."
+                                : ". If all replicas are in sync, records survive the loss of any " + together(lost)
+                                        + ". Topics with fewer replicas tolerate fewer losses."))
                 .item("A record that Kafka acknowledged with `acks=all` is on at least " + minimum
                         + (minimum == 1 ? " broker" : " brokers")
                         + " (`min.insync.replicas`). If the other replicas lag behind and you lose "
                         + (minimum == 1 ? "that pod" : "these " + pods(minimum)) + ", you lose the record.")
                 .item("Producers with `acks=all` can write "
-                        + (factor > minimum
-                                ? "with up to " + (factor - minimum) + " of " + factor + " replicas down."
+                        + (down > 0
+                                ? "with up to " + down + " of " + factor + " replicas down."
                                 : "only while no replica is down."));
     }
 

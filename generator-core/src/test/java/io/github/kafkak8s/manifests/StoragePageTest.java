@@ -198,6 +198,8 @@ class StoragePageTest {
         assertThat(page(combined)).contains("- One broker can be down, and producers");
         assertThat(page(combined.coordination(KRaft.dedicated(3))))
                 .contains("- 2 brokers can be down at once, and producers");
+        assertThat(page(combined.brokers(combined.brokers().storage(Storage.emptyDir()))))
+                .contains("records survive the loss of any one pod.", "can write with up to 1 of 3 replicas down.");
     }
 
     @Test
