@@ -8,12 +8,16 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** What new manifests refer to and somebody else creates, as README.md next to them lists it. */
 final class AddedPrerequisites {
     private static final String PAGE = "README.md";
     private static final Pattern LIST = Pattern.compile("^These must exist:\n\n((?:- .+\n)+)", Pattern.MULTILINE);
     private static final Pattern NAMESPACE = Pattern.compile("^kubectl create namespace .+$", Pattern.MULTILINE);
+    /** A quoted name, with its kind if it has one. */
+    private static final Pattern NAME = Pattern.compile("(\\b[A-Z]\\w+ )?`[^`]+`");
 
     private AddedPrerequisites() {}
 
@@ -43,6 +47,12 @@ final class AddedPrerequisites {
 
     /** Where something must exist, and what: a line that only got shorter names nothing new. */
     private static Set<String> parts(String line) {
-        return Set.copyOf(List.of(line.split(": |, ")));
+        return Stream.of(line.split(": |, ", -1)).map(AddedPrerequisites::names).collect(Collectors.toSet());
+    }
+
+    /** Only the names in a text, if it has any: an older version of kafka-k8s may have used other words around them. */
+    private static String names(String text) {
+        String names = NAME.matcher(text).results().map(MatchResult::group).collect(Collectors.joining());
+        return names.isEmpty() ? text : names;
     }
 }

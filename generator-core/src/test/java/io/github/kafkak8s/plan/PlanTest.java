@@ -9,6 +9,7 @@ import io.github.kafkak8s.model.Brokers;
 import io.github.kafkak8s.model.KRaft;
 import io.github.kafkak8s.model.KafkaCluster;
 import io.github.kafkak8s.model.KafkaVersion;
+import io.github.kafkak8s.model.ZooKeeper;
 import io.github.kafkak8s.model.companion.KafbatUi;
 import io.github.kafkak8s.model.listener.Certificates;
 import io.github.kafkak8s.model.listener.Listener;
@@ -230,6 +231,23 @@ class PlanTest {
                 .contains(
                         "  1. These must exist in the namespace kafka, which must exist first: Issuer kafka-ca, Secret ui-login.\n");
         assertThat(PlanText.of(plan(watched, secured))).doesNotContain("must exist");
+    }
+
+    @Test
+    void aPrerequisiteInOlderWordsIsNotNew() {
+        KafkaCluster external = KafkaCluster.named("shop")
+                .version(KafkaVersion.V3_9_1)
+                .coordination(ZooKeeper.external("zookeeper:2181"));
+        Map<String, String> older = Map.of(
+                "README.md",
+                "These must exist:\n\n- ZooKeeper, which answers at `zookeeper:2181`; a name without dots is a Service of the namespace `kafka`\n\n"
+                        + "kubectl create namespace kafka   # unless it exists\n");
+
+        assertThat(AddedPrerequisites.added(older, Generator.manifests(external)))
+                .isEmpty();
+        assertThat(AddedPrerequisites.added(
+                        older, Generator.manifests(external.coordination(ZooKeeper.external("other:2181")))))
+                .hasSize(1);
     }
 
     @Test
