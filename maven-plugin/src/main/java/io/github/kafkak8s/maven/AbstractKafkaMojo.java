@@ -24,6 +24,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.inject.Inject;
 import org.apache.maven.artifact.DependencyResolutionRequiredException;
 import org.apache.maven.execution.MavenSession;
@@ -130,17 +131,16 @@ abstract class AbstractKafkaMojo extends AbstractMojo {
         return (path.startsWith(root) ? root.relativize(path) : path).toString().replace(File.separatorChar, '/');
     }
 
-    /** The command that renders the same, with the options of this build that are not for a plan. */
-    final String generate() {
-        return generateWithout("before|planFiles|failOn");
-    }
-
-    /** The same without the options whose names match. */
-    final String generateWithout(String names) {
+    /** The command that renders the same, with the options of this build except for these and those of a plan. */
+    final String generate(String... without) {
+        List<String> omitted = Stream.concat(Stream.of("before", "planFiles", "failOn"), Stream.of(without))
+                .map(name -> "kafka-k8s." + name)
+                .toList();
         return new TreeMap<>(session.getUserProperties())
                 .entrySet().stream()
+                        .filter(option -> !omitted.contains(option.getKey().toString()))
                         .map(option -> option.getKey() + "=" + option.getValue())
-                        .filter(option -> option.matches("kafka-k8s[.](?!(" + names + ")=).*"))
+                        .filter(option -> option.matches("kafka-k8s[.].*"))
                         .map(option ->
                                 option.matches("[\\w.,:/=@-]+") ? option : "'" + option.replace("'", "'\\''") + "'")
                         .map(option -> " -D" + option)

@@ -139,9 +139,7 @@ abstract class AbstractOutputMojo extends AbstractKafkaMojo {
 
     /** The refused changes, and what to do about them. In the build folder, {@code generate} refuses nothing. */
     final String refusals(ChangeReport report) {
-        return isScratch()
-                ? report.risks(this::inBuild)
-                : report.refusals(this::inBuild, generateWithout("before|planFiles|failOn|acceptedChanges"));
+        return isScratch() ? report.risks(this::inBuild) : report.refusals(this::inBuild, generate("acceptedChanges"));
     }
 
     /** Fails with the reasons for which folders may not be replaced: before the first one is, or some would be new beside old ones. */
