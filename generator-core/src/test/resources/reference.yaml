@@ -2,7 +2,7 @@
 # introduces the section. "Parts" only hold what options set, so that no description names them.
 cluster.md:
   title: Cluster
-  note: Your IDE shows the text of this reference as Javadoc, because `mvn install` also installs the sources of kafka-k8s.
+  note: These pages contain the Javadoc of all options. Your IDE shows the same text, because `mvn install` also installs the sources of kafka-k8s.
   sections:
     Definition: [KafkaClusterDefinition]
     Cluster: [KafkaCluster, CommonPods, ClusterUse, LogLevel, LogFormat]

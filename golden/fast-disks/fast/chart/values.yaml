@@ -27,8 +27,8 @@ image:
   # Image repository. The image must contain the same directories and scripts as the default image,
   # and use the same user. If the repository begins with a host, the registry value is ignored.
   repository: apache/kafka
-  # Image tag. Use it to choose another build of the same version. The chart refuses latest. To stay
-  # on an older Kafka 3.x version, set the tag to that version. For a newer Kafka, use a newer chart.
+  # Image tag, which must name a version and cannot be latest. To stay on an older Kafka 3.x version,
+  # set the tag to that version. For a newer Kafka, use a newer chart.
   tag: 3.9.1
   # Image digest. If you set it, the tag is ignored.
   digest: ""
@@ -139,7 +139,7 @@ service:
 # NetworkPolicies. They work only if your network plugin enforces them.
 networkPolicy:
   # Whether to create NetworkPolicies. With them, only the clients in a listener's peers can connect
-  # to that listener. Metrics ports, and ports that the description adds, stay open to all.
+  # to that listener. Metrics ports and extra container ports stay open to all.
   enabled: true
 
 # DNS domain of the Kubernetes cluster. It is part of the addresses that brokers advertise.
@@ -188,8 +188,8 @@ zookeeper:
     # Image repository. The image must contain the same directories and scripts as the default image,
     # and use the same user. If the repository begins with a host, the registry value is ignored.
     repository: library/zookeeper
-    # Image tag. Use it to choose another build of the same version. The chart refuses latest. For a
-    # different version, generate a new chart.
+    # Image tag, which must name a version and cannot be latest. Use it only for another build of the
+    # same version. For a different version, generate a new chart.
     tag: 3.9.5
     # Image digest. If you set it, the tag is ignored.
     digest: ""
@@ -217,7 +217,7 @@ zookeeper:
     className: ""
     # Size of new PersistentVolumeClaims. Cannot be changed after the installation. To use a larger
     # size anyway, expand the existing claims, delete the StatefulSet with --cascade=orphan, and then
-    # upgrade. With Argo CD, sync without pruning.
+    # upgrade. If Argo CD does the upgrade, turn off pruning for that sync, or it can delete the pods.
     size: 10Gi
   # Affinity of zookeeper pods, as in a pod spec. If you set nodeAffinity, podAffinity or
   # podAntiAffinity, it replaces that part of the chart's affinity. To remove a part, set it to {}.

@@ -18,8 +18,8 @@ image:
   # Image repository. The image must contain the same directories and scripts as the default image,
   # and use the same user. If the repository begins with a host, the registry value is ignored.
   repository: apache/kafka
-  # Image tag. Use it to choose another build of the same version. The chart refuses latest. To stay
-  # on an older Kafka 4.x version, set the tag to that version. For a newer Kafka, use a newer chart.
+  # Image tag, which must name a version and cannot be latest. To stay on an older Kafka 4.x version,
+  # set the tag to that version. For a newer Kafka, use a newer chart.
   tag: 4.3.1
   # Image digest. If you set it, the tag is ignored.
   digest: ""
@@ -91,7 +91,7 @@ storage:
   className: ""
   # Size of new PersistentVolumeClaims. Cannot be changed after the installation. To use a larger size
   # anyway, expand the existing claims, delete the StatefulSet with --cascade=orphan, and then
-  # upgrade. With Argo CD, sync without pruning.
+  # upgrade. If Argo CD does the upgrade, turn off pruning for that sync, or it can delete the pods.
   size: 200Gi
 
 # Whether to spread brokers evenly over zones, if the nodes have zone labels.
@@ -156,7 +156,7 @@ service:
 # NetworkPolicies. They work only if your network plugin enforces them.
 networkPolicy:
   # Whether to create NetworkPolicies. With them, only the clients in a listener's peers can connect
-  # to that listener. Metrics ports, and ports that the description adds, stay open to all.
+  # to that listener. Metrics ports and extra container ports stay open to all.
   enabled: true
 
 # DNS domain of the Kubernetes cluster. It is part of the addresses that brokers advertise.

@@ -93,7 +93,7 @@ class ChangesPageTest {
         for (Section section : Catalogue.sections()) {
             text.append("\n## ").append(section.title()).append("\n\n");
             text.append(section.note().isEmpty() ? "" : section.note() + "\n\n");
-            text.append("| Change | What to do | Result |\n|---|---|---|\n");
+            text.append("| Change | What to do | If you make only this change |\n|---|---|---|\n");
             for (Change change : section.changes()) {
                 text.append("| ")
                         .append(String.join(

@@ -136,7 +136,8 @@ class ValuesPageTest {
                 lists them in its README.md and values.yaml. [The Helm chart](../chart.md) explains how to install and upgrade a chart.
 
                 Your chart takes its defaults from your description. The defaults below are those of
-                `KafkaCluster.named("kafka").coordination(KRaft.dedicated(3))`. For values that this cluster does not have, they come from example clusters.
+                `KafkaCluster.named("kafka").coordination(KRaft.dedicated(3))`. Some values exist only with other features, such as TLS,
+                metrics or [companions](../companions.md). Their defaults on this page are only examples, and `NAME` stands for a listener or a companion.
                 """);
         plan.forEach((title, section) -> {
             text.append("\n## ").append(title).append("\n");
@@ -157,8 +158,8 @@ class ValuesPageTest {
                 `service.type` is also deprecated, and has no replacement. It sets the type of the bootstrap Service, but brokers still advertise addresses
                 inside the Kubernetes cluster. For external clients, add a [listener](../listeners.md#access-from-outside) to the description.
 
-                If `terminationGracePeriodSeconds` is less than 210, it has its older meaning, the time for the shutdown alone. The chart then adds
-                the time that brokers wait before they shut down, usually 180 seconds.
+                A `terminationGracePeriodSeconds` below 210 is deprecated. Such a value covers only the shutdown, and not the wait for replicas before it.
+                The chart adds that wait, so 120 usually becomes 300.
 
                 This page is generated from the same source as each chart's values.yaml and values.schema.json.
                 """);
@@ -190,7 +191,8 @@ class ValuesPageTest {
                         other -> other.getValue().doc().replaceAll("(controller|zookeeper) pods", "broker pods"),
                         LinkedHashMap::new,
                         Collectors.mapping(
-                                Map.Entry::getKey, Collectors.joining("`, `", "- Also available as `", "`"))))
+                                Map.Entry::getKey,
+                                Collectors.joining("`, `", "- Also available, with its own default, as `", "`"))))
                 .forEach((doc, paths) -> text.append(paths).append(doc.equals(first.doc()) ? "\n" : ": " + doc + "\n"));
         return text.toString();
     }

@@ -40,7 +40,7 @@ final class Reference {
      * One page.
      *
      * @param title its heading
-     * @param note a paragraph after the imports; may be missing
+     * @param note a paragraph before the imports; may be missing
      * @param sections types by what a reader looks for
      * @param parts types that no description names
      */
@@ -129,10 +129,9 @@ final class Reference {
                 .flatMap(type -> Members.options(type).stream().map(option -> heading(type, option)))
                 .findFirst()
                 .orElseThrow();
-        return "Headings such as `" + example
+        return (page.note() == null ? "" : page.note() + "\n\n") + "Headings such as `" + example
                 + "` are Java methods, which you can call with these imports:\n\n"
-                + "```java\n" + imports(explained) + "```\n"
-                + (page.note() == null ? "" : "\n" + page.note() + "\n");
+                + "```java\n" + imports(explained) + "```\n";
     }
 
     /** Of the types in headings and signatures. */

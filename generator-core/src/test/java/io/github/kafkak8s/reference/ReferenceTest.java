@@ -25,7 +25,7 @@ class ReferenceTest {
     private static final String REFRESH = "reference.refresh";
 
     private static final Pattern OPENING =
-            Pattern.compile("# .+\n\nHeadings such as `(.+)` .+:\n\n```java\n((?:import .+;\n)+)```\n");
+            Pattern.compile("# .+\n\n(?:.+\n\n)?Headings such as `(.+)` .+:\n\n```java\n((?:import .+;\n)+)```\n");
     /** The type in the heading of an option or of constants, or a whole signature. */
     private static final Pattern USE = Pattern.compile("(?m)^### (?:Constants of )?(\\w+)|^`([^`]+\\))`$");
     /** Not after a dot, since nested types come with the type around them, and no type variable. */

@@ -128,7 +128,7 @@ final class ClusterValues {
                 .doc(
                         "Whether to create NetworkPolicies. With them, only the clients in a listener's peers can connect to that"
                                 + " listener."
-                                + " Metrics ports, and ports that the description adds, stay open to all.")
+                                + " Metrics ports and extra container ports stay open to all.")
                 .flag(networking.networkPolicies(), (before, on) -> before.networking(to -> to.networkPolicies(on)));
         rows.at("clusterDomain", "DNS domain")
                 .doc("DNS domain of the Kubernetes cluster. It is part of the addresses that brokers advertise.")

@@ -141,12 +141,12 @@ public record ImageValues(
         return new ImageValues(
                 ChartValues.section(kind) + "image",
                 "the same directories and scripts as the default image, and use the same user",
-                "Image tag. Use it to choose another build of the same version. The chart refuses latest. "
+                "Image tag, which must name a version and cannot be latest. "
                         + (podSet.isKafka()
                                 ? "To stay on an older Kafka "
                                         + podSet.cluster().version().major()
                                         + ".x version, set the tag to that version. For a newer Kafka, use a newer chart."
-                                : "For a different version, generate a new chart."),
+                                : "Use it only for another build of the same version. For a different version, generate a new chart."),
                 cluster -> Layout.of(cluster).podSets().stream()
                         .filter(same -> same.kind() == kind)
                         .findFirst()

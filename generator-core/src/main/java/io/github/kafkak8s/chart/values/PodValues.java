@@ -102,8 +102,9 @@ final class PodValues {
             boolean hasUnit = Character.isLetter(size.charAt(size.length() - 1));
             rows.at("storage.size", "size of the claims")
                     .doc("Size of new PersistentVolumeClaims.")
-                    .immutable("To use a larger size anyway, expand the existing claims, delete the StatefulSet with"
-                            + " --cascade=orphan, and then upgrade. With Argo CD, sync without pruning.")
+                    .immutable(
+                            "To use a larger size anyway, expand the existing claims, delete the StatefulSet with"
+                                    + " --cascade=orphan, and then upgrade. If Argo CD does the upgrade, turn off pruning for that sync, or it can delete the pods.")
                     .schema(Schemas.orStandard(size, hasUnit ? Schemas.SIZE : Schemas.BYTES))
                     .probes(offset(70) + "Gi", offset(900) + "G")
                     .text(

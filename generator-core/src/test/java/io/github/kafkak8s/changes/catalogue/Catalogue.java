@@ -49,8 +49,8 @@ public final class Catalogue {
     private static final String POOL = "Move to a new pool.";
     private static final String REBALANCE = "Add [`rebalancing(…)`](scaling.md) to move replicas to the new brokers.";
     private static final String DISKS = "To *move to a new pool*, add a `brokerPool(…)` and empty the old"
-            + " brokers with [`leaving(…)`](scaling.md). For brokers in combined mode, and for the first broker"
-            + " of `brokers(…)`, use `kafka-reassign-partitions.sh` instead.";
+            + " brokers with [`leaving(…)`](scaling.md). `leaving(…)` cannot empty the cluster's first broker, or brokers"
+            + " in combined mode. Move their replicas with `kafka-reassign-partitions.sh`.";
 
     private Catalogue() {}
 
@@ -203,8 +203,11 @@ public final class Catalogue {
                         .refused(TEMPLATE)
                         .fate(Fate.LOST)
                         .advice("Keep the disk."),
-                brokers("Delete claims on scale-down", DEDICATED, b -> b.claimRetention(Policy.RETAIN, Policy.DELETE))
-                        .advice("Delete unused claims by hand."));
+                brokers(
+                                "Let `claimRetention` delete claims",
+                                DEDICATED,
+                                b -> b.claimRetention(Policy.RETAIN, Policy.DELETE))
+                        .advice("Keep the default, and delete unused claims by hand."));
     }
 
     private static List<Change> coordination() {
@@ -218,7 +221,8 @@ public final class Catalogue {
                 Change.of("Dedicated controllers → combined mode", DEDICATED, COMBINED)
                         .advice(COPY),
                 Change.of("3 → 5 dedicated controllers", DEDICATED, COMBINED.coordination(KRaft.dedicated(5)))
-                        .advice("First apply [`dynamicQuorum()`](scaling.md) (Kafka 4.2 or newer), then accept it."),
+                        .advice(
+                                "Turn on the [dynamic quorum](scaling.md#change-the-number-of-controllers), including its `kafka-features.sh` command. Then accept the change."),
                 Change.of("1 → 3 dedicated controllers", COMBINED.coordination(KRaft.dedicated(1)), DEDICATED)
                         .fate(Fate.LOST)
                         .advice(COPY),
