@@ -52,7 +52,7 @@ nav:
     - Broker settings: docs/configuration.md
     - Images and registries: docs/images.md
     - Metrics and alerts: docs/metrics.md
-    - UIs and Schema Registry: docs/companions.md
+    - Web UIs and other companions: docs/companions.md
     - Istio and Vault: docs/mesh.md
     - Any Kubernetes field: docs/decorations.md
   - Deploy:

@@ -83,8 +83,8 @@ class ChangesPageTest {
         StringBuilder text = new StringBuilder("""
                 # How changes affect a running cluster
 
-                `generate` refuses changes that lose data or cut off clients. You can [accept a refused change](plan.md#accept-a-refused-change),
-                but first read the **bold text**, which shows what then happens. These results were tested with all pods stopped, so a rolling
+                `generate` refuses changes that lose data by accident or cut off clients. The last column shows in bold what happens if you
+                [accept such a change](plan.md#accept-a-refused-change) anyway. These results were tested with all pods stopped, so a rolling
                 update can do more harm.
 
                 The example cluster has three dedicated controllers and three brokers, each with one PersistentVolumeClaim. In *combined mode*,
@@ -116,7 +116,7 @@ class ChangesPageTest {
                     .collect(Collectors.joining(", ", "Refused: ", ""));
         }
         if (!changes.remedies().isEmpty()) {
-            return "Allowed";
+            return "Kubernetes rejects it without the extra steps";
         }
         List<String> restarted = changes.notes().stream()
                 .filter(note -> note.matches(".* pods? restarts?\\b.*, because of .*"))
@@ -131,12 +131,7 @@ class ChangesPageTest {
     }
 
     private static String kubernetes(Change change) {
-        if (change.refused().isEmpty()) {
-            return "";
-        }
-        return between(change).refusals().isEmpty()
-                ? ". Kubernetes rejects a plain `apply`"
-                : ". Kubernetes rejects it";
+        return change.refused().isEmpty() || between(change).refusals().isEmpty() ? "" : ". Kubernetes rejects it";
     }
 
     private static String kafka(Fate fate) {
