@@ -1,7 +1,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: kafka-topics-bcde39b5
+  name: kafka-topics-d35768cc
   namespace: kafka
   annotations:
     argocd.argoproj.io/hook: Sync

@@ -1,7 +1,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: test-cluster-1-topics-a4d1628f
+  name: test-cluster-1-topics-f8236508
   namespace: default
   annotations:
     argocd.argoproj.io/hook: Sync

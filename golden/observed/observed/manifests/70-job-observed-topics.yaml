@@ -1,7 +1,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: observed-topics-ec3301f7
+  name: observed-topics-ca572bbc
   namespace: kafka
   annotations:
     argocd.argoproj.io/hook: Sync

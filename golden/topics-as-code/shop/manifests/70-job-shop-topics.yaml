@@ -1,7 +1,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: shop-topics-bd1c8a38
+  name: shop-topics-4c2ab4c6
   namespace: shop
   annotations:
     argocd.argoproj.io/hook: Sync

@@ -120,7 +120,8 @@ final class Acls {
                 for (AclBinding acl : others) {
                     commands.add(AclCommand.remove(acl));
                 }
-                report.problem("user " + user + ": has ACLs that are not described: describe them, or remove them with "
+                report.problem("user " + user
+                        + ": has ACLs that are missing from the description. Add them there, or remove them with "
                         + String.join("; ", commands));
             } else if (!unsettled.contains(user)) {
                 missing.add(marker(user));

@@ -116,8 +116,8 @@ final class Applications {
         while (true) {
             Secret secret = secrets.await(application.get("secret"));
             if (!secret.cluster().isEmpty() && !secret.cluster().equals(application.get("cluster"))) {
-                throw new Problem("Secret " + secret.name() + " is also that of an application of the cluster "
-                        + secret.cluster() + ": give one of them another, with secret(…) in the description");
+                throw new Problem("Secret " + secret.name() + " is already used by an application of the cluster "
+                        + secret.cluster() + ". Give one of the applications another Secret with secret(…)");
             }
             String password = application.is("scram") ? password(application, secret) : null;
             Map<String, String> settings = ClientFiles.settings(application, authority, password);
@@ -125,7 +125,7 @@ final class Applications {
             changes.entrySet().removeIf(key -> key.getValue().equals(secret.get(key.getKey())));
             boolean isNew = password != null && !passwords.fits(application.get("user"), settings);
             if (isNew) {
-                refuseStrangers(application.get("user"), "another one than Secret " + secret.name());
+                refuseStrangers(application.get("user"), "it differs from the password in Secret " + secret.name());
             }
             if (changes.isEmpty() || report.verifies() || secrets.patch(secret, changes)) {
                 if (!changes.isEmpty()) {
@@ -143,8 +143,8 @@ final class Applications {
     private void refuseStrangers(String user, String difference) {
         if (passwords.has(user) && !managed.contains(user)) {
             throw new Problem("Kafka has a password for user " + user + " but " + difference
-                    + ", and a new one would cut off running clients: put it into the Secret, or delete the"
-                    + " user's with " + AclCommand.TOOL.replace("%s", "configs")
+                    + ". A new password would cut off running clients. Put the current password into the Secret, or delete it from Kafka with "
+                    + AclCommand.TOOL.replace("%s", "configs")
                     + " --alter --entity-type users --entity-name "
                     + AclCommand.quote(user) + " --delete-config SCRAM-SHA-512");
         }
@@ -157,7 +157,7 @@ final class Applications {
         } else if (secret.has(ClientFiles.PASSWORD)) {
             return secret.get(ClientFiles.PASSWORD);
         }
-        refuseStrangers(application.get("user"), "Secret " + secret.name() + " has none");
+        refuseStrangers(application.get("user"), "Secret " + secret.name() + " has no password");
         StringBuilder made = new StringBuilder();
         while (made.length() < PASSWORD_LENGTH) {
             made.append(CHARACTERS.charAt(random.nextInt(CHARACTERS.length())));

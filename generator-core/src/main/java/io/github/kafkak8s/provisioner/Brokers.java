@@ -55,7 +55,7 @@ final class Brokers {
             }
             if (seconds >= (long) MORE_PATIENCE * patienceSeconds) {
                 throw new Problem(state + " after " + seconds + " seconds, and " + why + " " + needed
-                        + ": see why the pods of the brokers are not ready, then run this Job again");
+                        + ". Check why the broker pods are not ready, then run this Job again");
             }
             if (!state.equals(last)) {
                 report.say("waiting: " + state);

@@ -119,8 +119,8 @@ public final class Provisioner {
             report.problem("Kafka refuses the login of this Job: " + Answers.sentence(e)
                     + ": correct the user, password or certificate in the file that ADMIN_CONFIG names");
         } catch (AuthorizationException e) {
-            report.problem("Kafka does not allow this Job what it has to do ("
-                    + e.getClass().getSimpleName() + "): add its user to super.users of the brokers");
+            report.problem("this Job lacks permissions in Kafka ("
+                    + e.getClass().getSimpleName() + "). Add the Job's user to super.users of the brokers");
         } catch (KafkaException e) {
             report.problem("Kafka cannot be used: " + Answers.sentence(e));
         }

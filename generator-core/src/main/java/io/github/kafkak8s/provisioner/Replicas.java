@@ -37,8 +37,9 @@ final class Replicas {
                     - (move == null ? 0 : move.removingReplicas().size());
             int described = topics.get(name).number("replication.factor");
             if (factor != described) {
-                report.problem("topic " + name + ": has replication factor " + factor + " but is described with "
-                        + described + ", and this Job does not copy replicas between brokers: describe " + factor
+                report.problem("topic " + name + ": has replication factor " + factor + ", but the description has "
+                        + described + ". This Job cannot change a replication factor. Set replicationFactor to "
+                        + factor
                         + ", or change it with " + AclCommand.TOOL.replace("%s", "reassign-partitions"));
             }
         }

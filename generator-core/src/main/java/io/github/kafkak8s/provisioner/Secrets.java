@@ -83,7 +83,7 @@ final class Secrets {
             if (System.nanoTime() >= end) {
                 throw new Problem("Secret " + name
                         + (secret == null ? " does not exist" : " has no " + String.join(" and ", keys))
-                        + ": create it, or see why cert-manager does not, then run this Job again");
+                        + ". Create it, or check why cert-manager has not created it, then run this Job again");
             }
             Thread.sleep(PAUSE_MILLIS);
         }
@@ -122,7 +122,7 @@ final class Secrets {
             }
         }
         throw new Problem("Secret " + name + ": the Kubernetes API answers " + method + " with " + failure
-                + ": see whether the Role of this Job allows get and patch, and whether the Secret is immutable");
+                + ". Check that this Job's Role allows get and patch, and that the Secret is not immutable");
     }
 
     private HttpRequest request(String name, String method, String body) throws IOException {
@@ -143,7 +143,7 @@ final class Secrets {
             return JSON.readTree(body);
         } catch (JsonProcessingException e) {
             // Its message may quote the text.
-            throw new Problem("the Kubernetes API answers with something else than JSON");
+            throw new Problem("the Kubernetes API did not answer with JSON");
         }
     }
 }

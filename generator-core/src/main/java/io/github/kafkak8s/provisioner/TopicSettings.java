@@ -111,8 +111,9 @@ final class TopicSettings {
         if (less != null) {
             topics.problem(
                     topic,
-                    entry.name() + " is " + entry.value() + " but not described, and the default, " + less
-                            + ", would delete records: describe it, or remove it with "
+                    entry.name() + " is " + entry.value() + ", but is missing from the description. The default, "
+                            + less
+                            + ", would delete records. Add the setting to the description, or remove it with "
                             + AclCommand.TOOL.replace("%s", "configs")
                             + " --alter --entity-type topics --entity-name " + topic + " --delete-config "
                             + entry.name());

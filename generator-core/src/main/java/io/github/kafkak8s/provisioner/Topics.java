@@ -143,8 +143,8 @@ final class Topics {
                 more.put(name, NewPartitions.increaseTo(described));
                 lines.put(name, PARTITIONS + " " + is + " -> " + described);
             } else if (described != null && described < is) {
-                report.problem("topic " + name + ": has " + Report.count(is, "partition") + " but is described with "
-                        + described + ", and Kafka cannot remove partitions: describe " + is
+                report.problem("topic " + name + ": has " + Report.count(is, "partition") + ", but the description has "
+                        + described + ". Kafka cannot remove partitions. Set partitions to " + is
                         + ", or copy the records to a new topic");
             }
         }

@@ -96,13 +96,14 @@ final class BrokerStates {
             }
         }
         if (!others.isEmpty()) {
-            report.say("brokers " + others + " run, are not described, and have replicas: do not stop them yet");
+            report.say(
+                    "brokers " + others + " are not in the description, but still hold replicas. Do not stop them yet");
         }
         if (!holders.isEmpty()) {
-            report.problem(
-                    "brokers " + holders + " are gone with " + Report.count(held.size(), "replica") + ", such as of "
-                            + held.get(0)
-                            + ": describe them again, which brings back their claims, and have them leave before they go");
+            report.problem("brokers " + holders + " were removed, but still hold "
+                    + Report.count(held.size(), "replica") + ", for example of partition "
+                    + held.get(0)
+                    + ". Keep their claims, restore the old number of brokers, and empty them with leaving(…)");
         }
         for (Node node : get(admin.describeCluster(withFenced()).nodes())) {
             int id = node.id();

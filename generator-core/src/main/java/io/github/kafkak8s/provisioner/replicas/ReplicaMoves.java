@@ -20,6 +20,7 @@ import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
+import org.apache.kafka.clients.admin.PartitionReassignment;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.Node;
@@ -43,6 +44,7 @@ public final class ReplicaMoves {
     private final long patience;
     private final Throttle throttle;
     private final BrokerStates states;
+    private final KnownMoves known = new KnownMoves();
 
     public ReplicaMoves(Admin admin, Report report, Path file, int patienceSeconds) {
         this.admin = admin;
@@ -61,8 +63,8 @@ public final class ReplicaMoves {
             await();
             described = Rebalancing.read(file);
             states.cordon(described);
-            List<Partition> partitions = partitions();
-            if (!reassignments().isEmpty()) {
+            List<Partition> partitions = settledPartitions();
+            if (reassignments() > 0) {
                 // Somebody else began meanwhile: partitions that move have more replicas than they will.
                 continue;
             }
@@ -83,7 +85,7 @@ public final class ReplicaMoves {
     /** Waits for all moves, also those that somebody else has started. A limit that was too low may have been raised meanwhile. */
     private void await() throws InterruptedException {
         long said = System.nanoTime() - QUIET;
-        int left = reassignments().size();
+        int left = reassignments();
         while (left > 0) {
             if (System.nanoTime() - said >= QUIET) {
                 report.say("waiting: " + Report.count(left, "partition") + " on the move");
@@ -91,12 +93,39 @@ public final class ReplicaMoves {
                 said = System.nanoTime();
             }
             Thread.sleep(PAUSE_MILLIS);
-            left = reassignments().size();
+            left = reassignments();
         }
     }
 
-    private Set<TopicPartition> reassignments() {
-        return get(admin.listPartitionReassignments().reassignments()).keySet();
+    /** The number of partitions that move. */
+    private int reassignments() {
+        Map<TopicPartition, PartitionReassignment> moving =
+                get(admin.listPartitionReassignments().reassignments());
+        moving.forEach((partition, move) -> {
+            List<Integer> target = new ArrayList<>(move.replicas());
+            target.removeAll(move.removingReplicas());
+            known.add(new Partition(partition.topic(), partition.partition(), target));
+        });
+        return moving.size();
+    }
+
+    /** All partitions, from a broker that has seen the end of each known move. */
+    private List<Partition> settledPartitions() throws InterruptedException {
+        long end = System.nanoTime() + patience;
+        while (true) {
+            await();
+            List<Partition> partitions = partitions();
+            List<Partition> outdated = known.outdated(partitions);
+            if (outdated.isEmpty()) {
+                return partitions;
+            }
+            if (System.nanoTime() > end) {
+                throw new Problem("partition " + outdated.get(0)
+                        + " has more replicas than its last move should leave: "
+                        + outdated.get(0).replicas() + ". Check its replication factor, then run this Job again");
+            }
+            Thread.sleep(PAUSE_MILLIS);
+        }
     }
 
     private void move(Map<String, Partition> before, List<Partition> plan) {
@@ -111,6 +140,7 @@ public final class ReplicaMoves {
         for (Partition partition : plan) {
             try {
                 get(answers.get(new TopicPartition(partition.topic(), partition.number())));
+                known.add(partition);
                 report.change("partition " + partition + ": replicas "
                         + before.get(partition.toString()).replicas() + " -> " + partition.replicas());
             } catch (UnknownTopicOrPartitionException | NoReassignmentInProgressException deleted) {
@@ -137,7 +167,7 @@ public final class ReplicaMoves {
                 missing.removeAll(racks.keySet());
                 throw new Problem(
                         "brokers " + missing
-                                + " do not run, and would get no replicas: see why their pods are not ready, then run this Job again");
+                                + " are not running, and would get no replicas. Check why their pods are not ready, then run this Job again");
             }
             Thread.sleep(PAUSE_MILLIS);
         }

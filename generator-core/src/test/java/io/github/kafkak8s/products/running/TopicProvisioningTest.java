@@ -100,8 +100,7 @@ class TopicProvisioningTest {
                         .run("apply"))
                 .isEqualTo("""
                         topic clicks: retention.ms default -> 1000
-                        problem: topic clicks: has 2 partitions but is described with 1, and Kafka cannot remove partitions: \
-                        describe 2, or copy the records to a new topic
+                        problem: topic clicks: has 2 partitions, but the description has 1. Kafka cannot remove partitions. Set partitions to 2, or copy the records to a new topic
                         problem: topic views: Invalid value soon for configuration retention.ms: \
                         Not a number of type LONG
                         exit code 1""");
@@ -116,11 +115,9 @@ class TopicProvisioningTest {
 
         assertThat(described().topic("audit").run("apply")).isEqualTo("""
                 topic audit: retention.bytes 1000 -> default
-                problem: topic audit: cleanup.policy is compact but not described, and the default, delete, would delete \
-                records: describe it, or remove it with kafka-configs.sh --alter --entity-type topics --entity-name audit \
+                problem: topic audit: cleanup.policy is compact, but is missing from the description. The default, delete, would delete records. Add the setting to the description, or remove it with kafka-configs.sh --alter --entity-type topics --entity-name audit \
                 --delete-config cleanup.policy
-                problem: topic audit: retention.ms is -1 but not described, and the default, 604800000, would delete \
-                records: describe it, or remove it with kafka-configs.sh --alter --entity-type topics --entity-name audit \
+                problem: topic audit: retention.ms is -1, but is missing from the description. The default, 604800000, would delete records. Add the setting to the description, or remove it with kafka-configs.sh --alter --entity-type topics --entity-name audit \
                 --delete-config retention.ms
                 exit code 1""");
     }
@@ -131,8 +128,7 @@ class TopicProvisioningTest {
 
         assertThat(described().topic("logs", "replication.factor=2").run("apply"))
                 .isEqualTo("""
-                problem: topic logs: has replication factor 1 but is described with 2, and this Job does not copy replicas \
-                between brokers: describe 1, or change it with kafka-reassign-partitions.sh
+                problem: topic logs: has replication factor 1, but the description has 2. This Job cannot change a replication factor. Set replicationFactor to 1, or change it with kafka-reassign-partitions.sh
                 exit code 1""");
     }
 
@@ -149,8 +145,7 @@ class TopicProvisioningTest {
                 exit code 0""");
         described.with("PATIENCE_SECONDS", "0").topic("traces", "replication.factor=2");
         assertThat(described.run("apply")).isEqualTo("""
-                problem: 1 of 3 brokers registered after 0 seconds, and the described topics need 2: see why the pods of the \
-                brokers are not ready, then run this Job again
+                problem: 1 of 3 brokers registered after 0 seconds, and the described topics need 2. Check why the broker pods are not ready, then run this Job again
                 exit code 1""");
     }
 

@@ -176,10 +176,9 @@ class UserProvisioningTest {
         admin.allowRead("clerk", "salaries");
         billing("user=clerk", "consumes=orders");
         String problems = """
-                problem: application billing: Kafka has a password for user clerk but Secret billing-kafka has none, and a \
-                new one would cut off running clients: put it into the Secret, or delete the user's with kafka-configs.sh \
+                problem: application billing: Kafka has a password for user clerk but Secret billing-kafka has no password. A new password would cut off running clients. Put the current password into the Secret, or delete it from Kafka with kafka-configs.sh \
                 --alter --entity-type users --entity-name clerk --delete-config SCRAM-SHA-512
-                problem: user clerk: has ACLs that are not described: describe them, or remove them with kafka-acls.sh \
+                problem: user clerk: has ACLs that are missing from the description. Add them there, or remove them with kafka-acls.sh \
                 --remove --allow-principal User:clerk --operation Read --topic salaries
                 exit code 1""";
 
@@ -189,8 +188,8 @@ class UserProvisioningTest {
         secrets.put("billing-kafka", "password", "typo");
         assertThat(described.run("apply"))
                 .startsWith(
-                        "problem: application billing: Kafka has a password for user clerk but another one than Secret"
-                                + " billing-kafka, and a new one would cut off running clients");
+                        "problem: application billing: Kafka has a password for user clerk but it differs from the password in Secret"
+                                + " billing-kafka. A new password would cut off running clients");
 
         secrets.put("billing-kafka", "password", "secret");
         assertThat(billing("user=clerk", "consumes=orders,salaries").run("apply"))
@@ -207,7 +206,7 @@ class UserProvisioningTest {
         admin.denyDescribeConfigs("guest", "10.0.0.1", "it's");
 
         assertThat(billing("user=guest").run("apply")).endsWith("""
-                problem: user guest: has ACLs that are not described: describe them, or remove them with kafka-acls.sh \
+                problem: user guest: has ACLs that are missing from the description. Add them there, or remove them with kafka-acls.sh \
                 --remove --deny-principal User:guest --deny-host 10.0.0.1 --operation DescribeConfigs --topic 'it'\\''s' \
                 --resource-pattern-type prefixed
                 exit code 1""");
@@ -236,8 +235,7 @@ class UserProvisioningTest {
         secrets.createFor("shop", "shared");
 
         assertThat(billing("secret=shared", "cluster=bank").run("apply")).isEqualTo("""
-                problem: application billing: Secret shared is also that of an application of the cluster shop: give one of \
-                them another, with secret(…) in the description
+                problem: application billing: Secret shared is already used by an application of the cluster shop. Give one of the applications another Secret with secret(…)
                 exit code 1""");
         assertThat(billing("secret=shared", "cluster=shop").run("apply")).endsWith("exit code 0");
     }
@@ -245,8 +243,7 @@ class UserProvisioningTest {
     @Test
     void aMissingSecretIsAProblem() throws IOException, InterruptedException {
         assertThat(billing("secret=missing").run("apply")).isEqualTo("""
-                problem: application billing: Secret missing does not exist: create it, or see why cert-manager does not, \
-                then run this Job again
+                problem: application billing: Secret missing does not exist. Create it, or check why cert-manager has not created it, then run this Job again
                 exit code 1""");
     }
 
@@ -259,7 +256,7 @@ class UserProvisioningTest {
                 .with("ADMIN_CONFIG", described.file("admin", client).toString());
 
         assertThat(described.run("apply")).isEqualTo("""
-                problem: Kafka does not allow this Job what it has to do (ClusterAuthorizationException): add its user to \
+                problem: this Job lacks permissions in Kafka (ClusterAuthorizationException). Add the Job's user to \
                 super.users of the brokers
                 exit code 1""");
         String wrong = client.replace("password\\=\"", "password\\=\"x");
