@@ -58,7 +58,7 @@ final class BrokerKeyRules {
                 || (BrokerKeys.isOfListener(key)
                         && !BrokerKeys.isOfOneOf(podSet.layout().endpoints(), key))) {
             here.add(unknown(podSet, key, value));
-        } else if (isWithZooKeeper(key) && !podSet.layout().isWithZooKeeper()) {
+        } else if (SettableKeys.isWithZooKeeper(key) && !podSet.layout().isWithZooKeeper()) {
             here.add("has no effect without ZooKeeper. Remove it.");
         } else if (SecurityKeys.isRefused(podSet.layout(), key)) {
             here.add(SecurityKeys.reason(podSet.layout()));
@@ -86,12 +86,6 @@ final class BrokerKeyRules {
         here.addIf(!KEY.matcher(key).matches(), badKey());
     }
 
-    /** Whether the key has an effect only with ZooKeeper. */
-    private static boolean isWithZooKeeper(String key) {
-        return key.equals(SettableKeys.OF_ZOOKEEPER)
-                || (key.startsWith("zookeeper.") && ServerProperties.PLACED.contains(key));
-    }
-
     private static String unknown(PodSet podSet, String key, String value) {
         KafkaVersion version = podSet.cluster().version();
         BrokerKeys keys = BrokerKeys.of(version);
@@ -102,6 +96,13 @@ final class BrokerKeyRules {
                             .map(endpoint -> endpoint.name().toLowerCase(Locale.ROOT))
                             .collect(Collectors.joining(", "))
                     + ".";
+        }
+        String ofVariable = SettableKeys.ofVariable(key);
+        if (key.startsWith("KAFKA_") && keys.find(ofVariable).isPresent()) {
+            return "is the name of an environment variable, not of a broker setting. "
+                    + (SettableKeys.isSettable(podSet.layout(), ofVariable)
+                            ? "Use " + ofVariable + "."
+                            : "Remove it, because you cannot set " + ofVariable + " in this cluster.");
         }
         Optional<String> ofBrokers =
                 TopicKeys.brokerKey(key).filter(name -> keys.find(name).isPresent());

@@ -79,8 +79,8 @@ final class BrokerSettingRules {
                         && !cordoned.strip().equals("*")
                         && !words(folders).toList().containsAll(words(cordoned).toList()),
                 ".config[" + CORDONED + "]",
-                "\"" + cordoned + "\" contains a folder that is not in log.dirs. Use one of " + folders
-                        + ", or \"*\".");
+                "\"" + cordoned + "\" contains a folder that is not in log.dirs. Use "
+                        + (folders.contains(",") ? "one of " : "") + folders + ", or \"*\".");
     }
 
     private static Stream<String> words(String list) {

@@ -65,7 +65,7 @@ public final class LabelRules {
         problems.addIf(
                 !isKey(key),
                 "the key is not a valid label key. Use at most 63 letters, digits, \"-\", \"_\" and \".\","
-                        + " optionally after a DNS prefix and \"/\", e.g. \"example.com/tier\".");
+                        + " starting and ending with a letter or digit. A DNS prefix is optional, e.g. \"example.com/tier\".");
     }
 
     public static void value(Problems problems, String value) {

@@ -24,6 +24,10 @@ public final class NameRules {
     private static final int LONGEST_LABEL = 63;
     public static final int LONGEST_HOST = 253;
 
+    /** The fix for a name that is not a DNS subdomain. */
+    public static final String OBJECT_RULE =
+            "Use at most 253 lower-case letters, digits, \"-\" and \".\", starting and ending with a letter or digit.";
+
     private NameRules() {}
 
     static void check(Layout layout, Problems problems) {
@@ -63,8 +67,7 @@ public final class NameRules {
     /** Checks the name of an object, for most kinds of objects. */
     public static void object(Problems problems, String kind, String name) {
         problems.addIf(
-                !LabelRules.isDnsSubdomain(name),
-                quote(name) + " is not a valid " + kind + " name. Use lower-case letters, digits, \"-\" and \".\".");
+                !LabelRules.isDnsSubdomain(name), quote(name) + " is not a valid " + kind + " name. " + OBJECT_RULE);
     }
 
     /** The name of a namespace may begin with a digit (RFC 1123), unlike the name of a Service. */

@@ -35,8 +35,9 @@ final class NodeIdRules {
                     "has no effect when nodeIds(…) is set. Remove it.");
             here.addIf(
                     ids.each().size() != ids.count() || Set.copyOf(ids.each()).size() != ids.count(),
-                    "the IDs " + ids + " do not give each of the " + ids.count()
-                            + " brokers one unique ID. For existing pods, use the ID in their meta.properties."
+                    "the IDs " + ids + " do not give "
+                            + (ids.count() == 1 ? "the broker" : "each of the " + ids.count() + " brokers")
+                            + " one unique ID. For existing pods, use the ID in their meta.properties."
                             + " For new pods, use unused IDs.");
         }
         here.addIf(ids.lowest() < 0, ids.lowest() + " is less than 0. Use at least 0.");

@@ -1,5 +1,6 @@
 package io.github.kafkak8s.check;
 
+import io.github.kafkak8s.records.Masking;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
@@ -10,13 +11,13 @@ import java.util.regex.Pattern;
  * @param message the value, the rule and the fix
  */
 public record Problem(String path, String message) {
-    private static final Pattern CONTROL = Pattern.compile("\\p{Cntrl}");
+    private static final Pattern CONTROL = Pattern.compile("[\\p{Cc}\\p{Zl}\\p{Zp}]");
     /** Of each part; the longest message of a rule without values is half as long. */
     private static final int LONGEST = 1000;
 
     public Problem {
-        path = readable(path);
-        message = readable(message);
+        path = readable(Masking.mask(path));
+        message = readable(Masking.mask(message));
     }
 
     /** One line, whatever the description holds; of a long one the start, with the place or the value, and the end, with the fix. */

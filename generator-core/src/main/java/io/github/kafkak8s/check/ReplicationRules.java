@@ -27,8 +27,10 @@ public final class ReplicationRules {
                     settings.get(key) + " is less than 1. Use at least 1.");
             here.addIf(
                     factor > brokers && brokers > 0,
-                    factor + " exceeds the " + brokers + (brokers == 1 ? " broker" : " brokers") + ". Use at most "
-                            + brokers + ".");
+                    factor
+                            + (brokers == 1
+                                    ? " needs " + factor + " brokers, but the cluster has only one. Use 1."
+                                    : " exceeds the " + brokers + " brokers. Use at most " + brokers + "."));
         }
         Replication.FACTOR_OF_MINIMUM.forEach(
                 (key, factorKey) -> minimum(problems.at("brokers.config[" + key + "]"), settings, key, factorKey));

@@ -78,8 +78,8 @@ class AdditionRulesTest {
                         brokers.container[a].env[DB_PASSWORD]: looks like a secret, and would end up in Git. Store it in a Kubernetes Secret, and use envFromSecret."""),
                 arguments(
                         brokers(b -> b.container(named("a").envFromSecret("A"))),
-                        "brokers.container[a].envFromSecret: \"A\" is not a valid Secret name."
-                                + " Use lower-case letters, digits, \"-\" and \".\"."),
+                        "brokers.container[a].envFromSecret: \"A\" is not a valid Secret name. Use at most 253"
+                                + " lower-case letters, digits, \"-\" and \".\", starting and ending with a letter or digit."),
                 arguments(
                         brokers(b -> b.container(ExtraContainer.of(
                                 "a", Image.of("example.com/a:1").scripts(KafkaScripts.APACHE), RESOURCES))),
@@ -148,12 +148,12 @@ class AdditionRulesTest {
                 arguments(
                         brokers(b ->
                                 b.volume(PodVolume.configMap("work", "A_B")).mount("work", "/work")),
-                        "brokers.volume[work]: \"A_B\" is not a valid ConfigMap name."
-                                + " Use lower-case letters, digits, \"-\" and \".\"."),
+                        "brokers.volume[work]: \"A_B\" is not a valid ConfigMap name. Use at most 253 lower-case"
+                                + " letters, digits, \"-\" and \".\", starting and ending with a letter or digit."),
                 arguments(
                         brokers(b -> b.volume(PodVolume.claim("work", "")).mount("work", "/work")),
-                        "brokers.volume[work]: \"\" is not a valid PersistentVolumeClaim name."
-                                + " Use lower-case letters, digits, \"-\" and \".\"."));
+                        "brokers.volume[work]: \"\" is not a valid PersistentVolumeClaim name. Use at most 253"
+                                + " lower-case letters, digits, \"-\" and \".\", starting and ending with a letter or digit."));
     }
 
     @Test
@@ -181,8 +181,7 @@ class AdditionRulesTest {
                         "brokers.initContainer[a].mount[/work]: there is no volume \"work\". Add it with volume(…)."),
                 arguments(
                         brokers(b -> b.container(named("a").mountReadOnly("config", "work/"))),
-                        "brokers.container[a].mount[work/]: must be an absolute path without \"..\" or a trailing"
-                                + " slash. Use e.g. \"/opt/plugins\"."),
+                        "brokers.container[a].mount[work/]: is not an absolute path. Use e.g. \"/opt/plugins\"."),
                 arguments(
                         brokers(b -> at(b, "/opt/kafka/libs")),
                         "brokers.mount[/opt/kafka/libs]: collides with /opt/kafka, which the container needs. Use e.g."
@@ -232,11 +231,11 @@ class AdditionRulesTest {
                                 + " environment variable. Use e.g. \"metadata.namespace\" or \"metadata.labels['example.com/tier']\"."),
                 arguments(
                         brokers(b -> b.env("A", EnvironmentSource.field("metadata.labels['a b']"))),
-                        "brokers.env[A]: the key is not a valid label key."
-                                + " Use at most 63 letters, digits, \"-\", \"_\" and \".\", optionally after a DNS prefix and"
-                                + " \"/\", e.g. \"example.com/tier\"."),
+                        "brokers.env[A]: the key is not a valid label key. Use at most 63 letters, digits, \"-\","
+                                + " \"_\" and \".\", starting and ending with a letter or digit. A DNS prefix is optional, e.g."
+                                + " \"example.com/tier\"."),
                 arguments(brokers(b -> b.env("A", EnvironmentSource.configMapKey("C", "a/b"))), """
-                        brokers.env[A]: "C" is not a valid ConfigMap name. Use lower-case letters, digits, "-" and ".".
+                        brokers.env[A]: "C" is not a valid ConfigMap name. Use at most 253 lower-case letters, digits, "-" and ".", starting and ending with a letter or digit.
                         brokers.env[A]: "a/b" is not a valid ConfigMap key. Use letters, digits, "-", "_" and "."."""),
                 arguments(
                         brokers(b -> b.env("A", EnvironmentSource.secretKey("s", ".."))),

@@ -227,7 +227,8 @@ class BrokerSettingRulesTest {
                         "brokers.config[default.replication.factor]: 4 exceeds the 3 brokers. Use at most 3."),
                 arguments(
                         brokers(b -> b.count(1).config(c -> c.set("offsets.topic.replication.factor", "3"))),
-                        "brokers.config[offsets.topic.replication.factor]: 3 exceeds the 1 broker. Use at most 1."),
+                        "brokers.config[offsets.topic.replication.factor]: 3 needs 3 brokers, but the cluster has"
+                                + " only one. Use 1."),
                 arguments(
                         config(c -> c.set("default.replication.factor", "-1")),
                         "brokers.config[default.replication.factor]: -1 is less than 1. Use at least 1."),

@@ -58,7 +58,7 @@ class CombinationRulesTest {
                 config(
                         "cordoned.log.dirs=/data",
                         "\"/data\" contains a folder that is not in log.dirs."
-                                + " Use one of /var/lib/kafka/data/logs, or \"*\"."),
+                                + " Use /var/lib/kafka/data/logs, or \"*\"."),
                 config(
                         "log.cleaner.threads=200",
                         "leaves less than 1Mi of log.cleaner.dedupe.buffer.size per cleaner thread"

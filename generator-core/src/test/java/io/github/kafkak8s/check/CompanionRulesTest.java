@@ -99,7 +99,7 @@ class CompanionRulesTest {
                         "companions[kontrol]: has an app or role that is not a valid label value."),
                 arguments(
                         KRAFT.companions(KafbatUi.login("a"), KafbatUi.login("b")),
-                        "companions[kafbat-ui]: has the same name as another companion"),
+                        "companions[kafbat-ui]: is listed twice. Remove one."),
                 arguments(
                         KRAFT.companions(new Own("dashboard", false, "web", 80)),
                         "companions[dashboard]: has the same name as another companion or a part of the cluster."),

@@ -45,8 +45,9 @@ class DataVolumeRulesTest {
                                 + " Use at least 10Mi, e.g. \"250Gi\"."),
                 arguments(
                         brokers(b -> b.storage(Storage.claim(GI).storageClass("Fast SSD"))),
-                        "brokers.storage.storageClass: \"Fast SSD\" is not a valid StorageClass name."
-                                + " Use lower-case letters, digits, \"-\" and \".\", or omit the name to use the default class."),
+                        "brokers.storage.storageClass: \"Fast SSD\" is not a valid StorageClass name. Use at most"
+                                + " 253 lower-case letters, digits, \"-\" and \".\", starting and ending with a letter or"
+                                + " digit. For the default class, omit the name."),
                 arguments(
                         brokers(b -> b.mountPath("/var/lib/kafka")),
                         "brokers.mountPath: \"/var/lib/kafka\" is a parent of /var/lib/kafka/data, which the image"
@@ -66,8 +67,7 @@ class DataVolumeRulesTest {
                 arguments(brokers(b -> b.mountPath("/a".repeat(10_000))), ""),
                 arguments(
                         kraft().coordination(KRaft.dedicated(3).mountPath("data")),
-                        "coordination.mountPath: \"data\" must be an absolute path without \"..\". Use e.g."
-                                + " \"/var/lib/kafka/data\"."),
+                        "coordination.mountPath: \"data\" is not an absolute path. Use e.g. \"/var/lib/kafka/data\"."),
                 arguments(
                         brokers(b -> b.mountPath("/run")),
                         "brokers.mountPath: \"/run\" collides with /run/kafka, which the pods need. Use e.g."

@@ -93,8 +93,8 @@ class EnvironmentRulesTest {
                                 + " character. Remove it."),
                 arguments(
                         brokers(b -> b.envFromSecret("Store_Keys")),
-                        "brokers.envFromSecret: \"Store_Keys\" is not a valid Secret name."
-                                + " Use lower-case letters, digits, \"-\" and \".\"."),
+                        "brokers.envFromSecret: \"Store_Keys\" is not a valid Secret name. Use at most 253"
+                                + " lower-case letters, digits, \"-\" and \".\", starting and ending with a letter or digit."),
                 arguments(
                         brokers(b -> b.envFromSecret("store").envFromSecret("store")),
                         "brokers.envFromSecret: \"store\" is listed twice. Remove one."));

@@ -54,8 +54,8 @@ class JvmRulesTest {
         assertThatThrownBy(() -> Brokers.of(3).heapPercent(percent))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage("heapPercent: " + percent
-                        + " must be from 1 to 90. The JVM needs memory outside its heap, and Kafka needs half of the memory for the page"
-                        + " cache");
+                        + " must be from 1 to 50 for Kafka, or from 1 to 90 for ZooKeeper. The JVM needs memory"
+                        + " outside its heap, and Kafka needs half of the memory for the page cache");
     }
 
     @ParameterizedTest
@@ -93,13 +93,20 @@ class JvmRulesTest {
                 "--class-path=/x | would replace or stop the program that the image's scripts start. Remove it."
             })
     void whatHasAPlaceOfItsOwnIsRefused(String option, String message) {
-        assertThat(problems(b -> b.jvmOption(option))).containsExactly("brokers.jvmOption[" + option + "]: " + message);
+        assertThat(problems(b -> b.jvmOption(option)))
+                .containsExactly("brokers.jvmOption[" + option.replace("apiKey=x", "apiKey=***") + "]: " + message);
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {"", "Xint", "-", "-Xlog:gc -Xint", "-Xlog:$(id)", "-Xlog:`id`", "-a\"b", "-a\\b", "-a\nb", "-aä"
-            })
+    @ValueSource(strings = {"", "Xint"})
+    void anOptionStartsWithAHyphen(String option) {
+        assertThat(problems(b -> b.jvmOption(option)))
+                .containsExactly("brokers.jvmOption[" + option + "]: does not start with \"-\"."
+                        + " Write the whole option, e.g. \"-XX:MaxDirectMemorySize=512m\".");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"-", "-Xlog:gc -Xint", "-Xlog:$(id)", "-Xlog:`id`", "-a\"b", "-a\\b", "-a\nb", "-aä"})
     void whatTheShellWouldReadIsRefused(String option) {
         assertThat(problems(b -> b.jvmOption(option)))
                 .containsExactly("brokers.jvmOption[" + option.replace("\n", "\\u000a")

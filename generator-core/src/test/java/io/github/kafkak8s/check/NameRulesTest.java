@@ -115,8 +115,8 @@ class NameRulesTest {
                 arguments(kraft().imagePullSecrets("registry.example.com", "registry-2"), ""),
                 arguments(
                         kraft().imagePullSecrets("registry", "Registry"),
-                        "imagePullSecrets: \"Registry\" is not a valid Secret name."
-                                + " Use lower-case letters, digits, \"-\" and \".\"."),
+                        "imagePullSecrets: \"Registry\" is not a valid Secret name. Use at most 253 lower-case"
+                                + " letters, digits, \"-\" and \".\", starting and ending with a letter or digit."),
                 arguments(
                         kraft().imagePullSecrets("registry", "other", "registry"),
                         "imagePullSecrets: \"registry\" is listed twice. Remove one."));
@@ -124,7 +124,8 @@ class NameRulesTest {
 
     static Stream<Arguments> labels() {
         String key = "the key is not a valid label key. Use at most 63 letters, digits, \"-\", \"_\" and \".\","
-                + " optionally after a DNS prefix and \"/\", e.g. \"example.com/tier\".";
+                + " starting and ending with a letter or digit. A DNS prefix is optional, e.g."
+                + " \"example.com/tier\".";
         String owned = "is set by the generator, or is meant only for individual objects. Use a different key.";
         return Stream.of(
                 arguments(brokers(b -> b.label("my tier", "data")), "brokers.label[my tier]: " + key),

@@ -69,8 +69,8 @@ class OlderSettingsTest {
         return Stream.of(
                 arguments(
                         set(KRAFT, "broker.session.timeout.ms", "900"),
-                        "900 must be more than broker.heartbeat.interval.ms, which is 2000 by default. Use more than 2000, or set"
-                                + " broker.heartbeat.interval.ms=899."),
+                        "900 must be more than broker.heartbeat.interval.ms, which is 2000 by default. Use at least 4000, or set"
+                                + " broker.heartbeat.interval.ms=450."),
                 arguments(
                         set(KRAFT, "group.share.heartbeat.interval.ms", "2500"),
                         "2500 must be at least group.share.min.heartbeat.interval.ms, which is 5000 by default. Use at least 5000,"

@@ -47,8 +47,8 @@ class ResourceRulesTest {
                                 + " (log.cleaner.dedupe.buffer.size). Use at least 192Mi."),
                 arguments(
                         brokers(b -> b.startupTimeout(Duration.ofDays(365_000))),
-                        "brokers.startupTimeout: PT8760000H must be a whole number of seconds, from 1 second to 1"
-                                + " week. Use e.g. Duration.ofMinutes(2)."),
+                        "brokers.startupTimeout: 365000 days is not between 1 second and 1 week. Use e.g."
+                                + " Duration.ofMinutes(2)."),
                 arguments(
                         brokers(b -> b.resources(Resources.of(Cpu.cores(1), Size.mebibytes(200)))),
                         "brokers.resources.memory: 200Mi is too little for a broker to start: its log cleaner alone takes 128Mi"
@@ -67,25 +67,25 @@ class ResourceRulesTest {
                         "brokers.resources.cpuLimit: 1 is less than the request of 2. Use at least 2."),
                 arguments(
                         brokers(b -> b.shutdownGrace(Duration.ofSeconds(1))),
-                        "brokers.shutdownGrace: PT1S is too short for a broker to hand over its partitions."
-                                + " The broker would have to recover its logs at each start. Use at least Duration.ofSeconds(5)."),
+                        "brokers.shutdownGrace: 1 second is too short for a broker to hand over its partitions."
+                                + " The broker would have to recover its logs at each start. Use at least"
+                                + " Duration.ofSeconds(5)."),
                 arguments(
                         brokers(b -> b.shutdownGrace(Duration.ZERO)),
-                        "brokers.shutdownGrace: PT0S must be a whole number of seconds, from 1 second to 1 week."
-                                + " Use e.g. Duration.ofMinutes(2)."),
+                        "brokers.shutdownGrace: 0 seconds is not between 1 second and 1 week. Use e.g."
+                                + " Duration.ofMinutes(2)."),
                 arguments(
                         kraft().coordination(KRaft.dedicated(3).shutdownGrace(Duration.ofSeconds(19))),
-                        "coordination.shutdownGrace: PT19S is too short."
-                                + " The pod spends the first 15 seconds waiting for brokers that stop at the same time."
-                                + " Use at least Duration.ofSeconds(20)."),
+                        "coordination.shutdownGrace: 19 seconds is too short. The pod spends the first 15 seconds"
+                                + " waiting for brokers that stop at the same time. Use at least Duration.ofSeconds(20)."),
                 arguments(
                         brokers(b -> b.startupTimeout(Duration.ofSeconds(1))),
-                        "brokers.startupTimeout: PT1S is too short for a server to start, so Kubernetes would keep"
-                                + " restarting it. Use at least Duration.ofSeconds(30)."),
+                        "brokers.startupTimeout: 1 second is too short for a server to start, so Kubernetes would"
+                                + " keep restarting it. Use at least Duration.ofSeconds(30)."),
                 arguments(
                         brokers(b -> b.startupTimeout(Duration.ofMillis(1500))),
-                        "brokers.startupTimeout: PT1.5S must be a whole number of seconds, from 1 second to 1 week."
-                                + " Use e.g. Duration.ofMinutes(2)."),
+                        "brokers.startupTimeout: 1500 milliseconds is not a whole number of seconds. Use e.g."
+                                + " Duration.ofMinutes(2)."),
                 arguments(
                         brokers(b -> b.storage(Storage.emptyDir().medium(EmptyDir.Medium.MEMORY))),
                         "brokers.storage.sizeLimit: is missing. A volume with medium MEMORY counts towards the"

@@ -51,7 +51,7 @@ class SchedulingRulesTest {
                                 + " or digit. Use an annotation for other text."),
                 arguments(
                         placed(ANYWHERE.tolerate(Toleration.exists("a").evictAfter(Duration.ofMillis(1)))),
-                        "brokers.placement.tolerate[a]: PT0.001S is not a whole number of seconds. Use e.g."
+                        "brokers.placement.tolerate[a]: 1 millisecond is not a whole number of seconds. Use e.g."
                                 + " Duration.ofMinutes(20)."),
                 arguments(
                         placed(ANYWHERE.tolerate(new Toleration(
@@ -73,9 +73,9 @@ class SchedulingRulesTest {
                         "brokers.placement.preferNodes[disk]: Exists does not take values. Remove a, b."),
                 arguments(
                         placed(ANYWHERE.preferNodes(NodeLabels.exists("-x"))),
-                        "brokers.placement.preferNodes[-x]: the key is not a valid label key."
-                                + " Use at most 63 letters, digits, \"-\", \"_\" and \".\", optionally after a DNS prefix and"
-                                + " \"/\", e.g. \"example.com/tier\"."),
+                        "brokers.placement.preferNodes[-x]: the key is not a valid label key. Use at most 63"
+                                + " letters, digits, \"-\", \"_\" and \".\", starting and ending with a letter or digit. A DNS"
+                                + " prefix is optional, e.g. \"example.com/tier\"."),
                 arguments(
                         placed(ANYWHERE.onNodes(ssd).onNodes(ssd)),
                         "brokers.placement.onNodes[disk]: the same entry is listed twice. Remove one."),
@@ -120,17 +120,20 @@ class SchedulingRulesTest {
         return Stream.of(
                 arguments(
                         named(Brokers.of(3).priorityClass("High")),
-                        "brokers.priorityClass: \"High\" is not a valid PriorityClass name."
-                                + " Use lower-case letters, digits, \"-\" and \".\", or omit the name to use the default."),
+                        "brokers.priorityClass: \"High\" is not a valid PriorityClass name. Use at most 253"
+                                + " lower-case letters, digits, \"-\" and \".\", starting and ending with a letter or digit."
+                                + " For the default, omit the name."),
                 arguments(
                         named(Brokers.of(3))
                                 .brokerPool("bulk", Brokers.of(1).firstNodeId(9).scheduler("")),
-                        "brokerPools[bulk].scheduler: \"\" is not a valid scheduler name."
-                                + " Use lower-case letters, digits, \"-\" and \".\", or omit the name to use the default."),
+                        "brokerPools[bulk].scheduler: \"\" is not a valid scheduler name. Use at most 253"
+                                + " lower-case letters, digits, \"-\" and \".\", starting and ending with a letter or digit."
+                                + " For the default, omit the name."),
                 arguments(
                         named(Brokers.of(3).runtimeClass("a_b")),
-                        "brokers.runtimeClass: \"a_b\" is not a valid RuntimeClass name."
-                                + " Use lower-case letters, digits, \"-\" and \".\", or omit the name to use the default."));
+                        "brokers.runtimeClass: \"a_b\" is not a valid RuntimeClass name. Use at most 253 lower-case"
+                                + " letters, digits, \"-\" and \".\", starting and ending with a letter or digit. For the"
+                                + " default, omit the name."));
     }
 
     static Stream<Arguments> racks() {

@@ -57,10 +57,10 @@ class StorageRulesTest {
         return Stream.of(
                 arguments(
                         ssd(one -> StorageClass.of("Fast SSD", one.provisioner())),
-                        "storageClass[Fast SSD]: \"Fast SSD\" is not a valid StorageClass name."
-                                + " Use lower-case letters, digits, \"-\" and \".\", e.g."
-                                + " \"kafka-ssd\".\nstorageClass[Fast SSD]: is not used by any volume claim."
-                                + " Add storageClass(\"Fast SSD\") to a claim, or remove the StorageClass."),
+                        "storageClass[Fast SSD]: \"Fast SSD\" is not a valid StorageClass name. Use at most 253"
+                                + " lower-case letters, digits, \"-\" and \".\", starting and ending with a letter or digit."
+                                + "\nstorageClass[Fast SSD]: is not used by any volume claim. Add storageClass(\"Fast SSD\")"
+                                + " to a claim, or remove the StorageClass."),
                 arguments(
                         ssd(one -> one).storageClass(SSD.expansion(false)),
                         "storageClass[ssd]: is listed twice. Give each StorageClass a unique name."),
@@ -139,8 +139,9 @@ class StorageRulesTest {
                                 + " deprecated form of storageClassName, and would override that field. Use storageClass(\"ebs\")."),
                 arguments(
                         brokers(b -> b.storage(Storage.jbod(CLAIM, CLAIM.storageClass("A b")))),
-                        "brokers.storage.volumes[1].storageClass: \"A b\" is not a valid StorageClass name."
-                                + " Use lower-case letters, digits, \"-\" and \".\", or omit the name to use the default class."),
+                        "brokers.storage.volumes[1].storageClass: \"A b\" is not a valid StorageClass name. Use at"
+                                + " most 253 lower-case letters, digits, \"-\" and \".\", starting and ending with a letter or"
+                                + " digit. For the default class, omit the name."),
                 arguments(brokers(b -> b.claimRetention(Policy.RETAIN, Policy.DELETE)), ""),
                 arguments(
                         brokers(b -> b.storage(Storage.emptyDir()).claimRetention(Policy.RETAIN, Policy.DELETE)),
@@ -188,7 +189,8 @@ class StorageRulesTest {
                                 + " They would overwrite each other's logs. Use Storage.claim."),
                 arguments(
                         dedicated(one.storage(Storage.existingClaim("My Records"))),
-                        "brokers.storage: \"My Records\" is not a valid PersistentVolumeClaim name. Use lower-case letters, digits, \"-\" and \".\"."),
+                        "brokers.storage: \"My Records\" is not a valid PersistentVolumeClaim name. Use at most 253"
+                                + " lower-case letters, digits, \"-\" and \".\", starting and ending with a letter or digit."),
                 arguments(
                         dedicated(one.metadataStorage(Storage.existingClaim("records"))),
                         "brokers.metadataStorage: the volume claim \"records\" is already used by brokers.storage."
@@ -203,11 +205,10 @@ class StorageRulesTest {
                         "brokers.storage: lists 2 directories, but there are 3 pods. Each pod needs its own, so list 3."),
                 arguments(
                         brokers(b -> b.storage(Storage.hostPath(GI, "mnt/a", "/mnt/../b", "/mnt/c/"))),
-                        Stream.of("mnt/a", "/mnt/../b", "/mnt/c/")
-                                .map(path -> "brokers.storage.path: \"" + path
-                                        + "\" must be an absolute path without \"..\", and contain only letters, digits, \"-\", \"_\""
-                                        + " and \".\". Use e.g. \"/mnt/kafka-0\".")
-                                .collect(Collectors.joining("\n"))),
+                        "brokers.storage.path: \"mnt/a\" is not an absolute path. Use e.g. \"/mnt/kafka-0\".\n"
+                                + "brokers.storage.path: \"/mnt/../b\" is not a valid path. Folder names may contain only ASCII letters,"
+                                + " digits, \".\", \"_\" and \"-\", and must not start with \".\" or \"-\". Use e.g. \"/mnt/kafka-0\".\n"
+                                + "brokers.storage.path: \"/mnt/c/\" ends with a slash. Remove the slash."),
                 arguments(
                         brokers(b -> b.storage(Storage.hostPath(GI, "/etc/kafka", "/var/lib", "/sys"))),
                         Stream.of("/etc/kafka", "/var/lib", "/sys")
@@ -342,7 +343,9 @@ class StorageRulesTest {
                                 .placement(APART)
                                 .config(c ->
                                         c.defaultReplicationFactor(2).set("offsets.topic.replication.factor", "1"))),
-                        "brokers.storage.survivesLossOf: 2 pods could hold all replicas of a partition, because default.replication.factor=2. Raise that setting to at least 3, or use survivesLossOf(1).\nbrokers.storage.survivesLossOf: 2 pods could hold all replicas of a partition, because offsets.topic.replication.factor=1. Raise that setting to at least 3, or use Storage.claim."),
+                        "brokers.storage.survivesLossOf: 2 pods could hold all replicas of a partition, because"
+                                + " default.replication.factor=2, offsets.topic.replication.factor=1."
+                                + " Raise these settings to at least 3, or use Storage.claim."),
                 arguments(
                         brokers(b -> b.storage(two).placement(APART)),
                         "brokers.storage.survivesLossOf: 1 of 3 pods would keep their metadata, which is not a"
@@ -358,9 +361,9 @@ class StorageRulesTest {
                                         .storage(Storage.emptyDir()
                                                 .acceptDataLoss()
                                                 .survivesLossOf(1))),
-                        "coordination.storage.survivesLossOf: contradicts acceptDataLoss()."
-                                + " Remove one of the two.\ncoordination.storage.survivesLossOf: 0 of 1 pods would keep their"
-                                + " metadata, which is not a majority. Use 3 pods."),
+                        "coordination.storage.survivesLossOf: contradicts acceptDataLoss(). Remove one of the"
+                                + " two.\ncoordination.storage.survivesLossOf: the only pod would lose its metadata. Use 3"
+                                + " pods."),
                 arguments(
                         dedicated(Brokers.of(3).storage(Storage.emptyDir().survivesLossOf(0))),
                         "brokers.storage.survivesLossOf: 0 is less than 1. Remove this option."),

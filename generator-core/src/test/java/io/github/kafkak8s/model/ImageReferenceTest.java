@@ -75,8 +75,9 @@ class ImageReferenceTest {
         assertThat(KafkaScripts.CONFLUENT.path("kafka-storage")).isEqualTo("/usr/bin/kafka-storage");
         assertThatThrownBy(() -> new KafkaScripts("/opt/kafka/bin/", ".sh"))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("image.scripts: \"/opt/kafka/bin/\" must be an absolute path without \"..\" or a trailing"
-                        + " slash; write e.g. /opt/kafka/bin");
+                .hasMessage(
+                        "image.scripts: \"/opt/kafka/bin/\" must be an absolute path of letters, digits, \".\", \"_\""
+                                + " and \"-\", without \"..\" or a trailing slash; write e.g. /opt/kafka/bin");
         assertThatThrownBy(() -> new KafkaScripts("/opt/kafka/bin", "; reboot"))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage(

@@ -80,11 +80,12 @@ class UnitsTest {
                 "image: \"ghcr.io/Org/Kafka:4.1\" is not a valid image reference; write registry/repository:tag");
         refused(
                 () -> Image.of("a:1").volumes("/data/"),
-                "image: volume \"/data/\" must be an absolute path without \"..\" or a trailing slash");
+                "image: volume \"/data/\" must be an absolute path of letters, digits, \".\", \"_\" and \"-\","
+                        + " without \"..\" or a trailing slash");
         refused(
                 () -> BrokerConfig.empty().logRetention(Duration.ZERO),
-                "config.logRetention: PT0S is not between 1 millisecond and 100 years; to keep records forever, use"
-                        + " set(\"log.retention.ms\", \"-1\")");
+                "config.logRetention: 0 seconds is not between 1 millisecond and 100 years; to keep"
+                        + " records forever, use set(\"log.retention.ms\", \"-1\")");
         refused(
                 () -> BrokerConfig.empty().set("num.io.threads", "8\nlisteners=x"),
                 "config[num.io.threads]: the value has a line break or another control character; write one line");

@@ -1,6 +1,7 @@
 package io.github.kafkak8s.model.broker;
 
 import io.github.kafkak8s.records.Copy;
+import io.github.kafkak8s.records.Masking;
 import java.util.Collections;
 import java.util.Objects;
 import java.util.SortedMap;
@@ -62,8 +63,8 @@ public record BrokerConfig(SortedMap<String, String> settings, SortedMap<String,
         Objects.requireNonNull(key, "a key of config is null");
         SortedMap<String, String> more = Copy.plus("config", map, key, value);
         if (value.chars().anyMatch(Character::isISOControl)) {
-            throw new IllegalArgumentException(
-                    "config[" + key + "]: the value has a line break or another control character; write one line");
+            throw new IllegalArgumentException("config[" + Masking.mask(key)
+                    + "]: the value has a line break or another control character; write one line");
         }
         return more;
     }

@@ -1,6 +1,7 @@
 package io.github.kafkak8s.model.broker;
 
 import io.github.kafkak8s.model.unit.Size;
+import io.github.kafkak8s.records.Spelling;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.Locale;
@@ -68,7 +69,8 @@ final class ValueTexts {
     }
 
     static String refused(String method, Object value, String rule) {
-        return WrongSettings.refuse("config." + method + ": " + value + " is " + rule);
+        Object shown = value instanceof Duration time ? Spelling.duration(time) : value;
+        return WrongSettings.refuse("config." + method + ": " + shown + " is " + rule);
     }
 
     private static String time(String method, String key, Duration time, long least, long most) {
@@ -76,7 +78,7 @@ final class ValueTexts {
         String units = unit == ChronoUnit.MILLIS ? "milliseconds" : unit.name().toLowerCase(Locale.ROOT);
         Duration shortest = unit.getDuration().multipliedBy(least);
         if (notNull(method, time).compareTo(shortest) < 0) {
-            return refused(method, time, "less than " + shortest + ", the minimum for " + key);
+            return refused(method, time, "less than " + Spelling.duration(shortest) + ", the minimum for " + key);
         }
         if (time.compareTo(LONGEST) > 0) {
             return refused(method, time, "more than 100 years");

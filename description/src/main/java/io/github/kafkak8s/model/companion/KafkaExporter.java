@@ -105,19 +105,21 @@ public record KafkaExporter(CompanionSettings settings, String groups, String to
     @Override
     public List<String> problems(ClusterAccess cluster) {
         return Stream.of(groups, topics)
-                .filter(pattern -> !isOfGo(pattern))
-                .map(
-                        pattern -> "\"" + pattern
-                                + "\" is not a valid Go regular expression. Go does not support (?=…), (?!…) or \\1. Use e.g. \"^(billing|shop)\".")
+                .flatMap(pattern -> complaint(pattern).map(rule -> "\"" + pattern + "\" " + rule).stream())
                 .toList();
     }
 
-    private static boolean isOfGo(String pattern) {
+    private static Optional<String> complaint(String pattern) {
+        if (BACKTRACKING.matcher(pattern).find()) {
+            return Optional.of(
+                    "is not a valid Go regular expression. Go does not support (?=…), (?!…) or \\1. Use e.g. \"^(billing|shop)\".");
+        }
         try {
             Pattern.compile(pattern);
-            return !BACKTRACKING.matcher(pattern).find();
+            return Optional.empty();
         } catch (PatternSyntaxException e) {
-            return false;
+            return Optional.of(
+                    "is not a valid regular expression. Use e.g. \"^(billing|shop)\", or \".*\" to match all names.");
         }
     }
 

@@ -1,6 +1,7 @@
 package io.github.kafkak8s.model.pod;
 
 import io.github.kafkak8s.records.Copy;
+import io.github.kafkak8s.records.Masking;
 import io.github.kafkak8s.records.Spelling;
 import java.util.Collections;
 import java.util.List;
@@ -25,6 +26,9 @@ public record Image(
         String reference, PullPolicy pullPolicy, SortedSet<String> volumes, Optional<KafkaScripts> scripts) {
     static final Pattern PATH = Pattern.compile("(/[A-Za-z0-9_][A-Za-z0-9._-]*)++");
 
+    static final String PATH_RULE =
+            "an absolute path of letters, digits, \".\", \"_\" and \"-\", without \"..\" or a trailing slash";
+
     /** The Kubernetes {@code imagePullPolicy}, which determines when a node pulls the image. */
     public enum PullPolicy {
         /** A node pulls the image only if it does not have the image yet. */
@@ -48,8 +52,8 @@ public record Image(
      */
     public Image {
         ImageReference parts = ImageReference.of(reference)
-                .orElseThrow(() -> new IllegalArgumentException(
-                        "image: \"" + reference + "\" is not a valid image reference; write registry/repository:tag"));
+                .orElseThrow(() -> new IllegalArgumentException(Masking.mask(
+                        "image: \"" + reference + "\" is not a valid image reference; write registry/repository:tag")));
         if (reference.matches("[0-9.]+")) {
             throw new IllegalArgumentException(
                     "image: \"" + reference + "\" is a tag without an image; write e.g. apache/kafka:" + reference);
@@ -60,8 +64,7 @@ public record Image(
         }
         for (String path : volumes) {
             if (!PATH.matcher(path).matches()) {
-                throw new IllegalArgumentException(
-                        "image: volume \"" + path + "\" must be an absolute path without \"..\" or a trailing slash");
+                throw new IllegalArgumentException("image: volume \"" + path + "\" must be " + PATH_RULE);
             }
         }
         volumes = Collections.unmodifiableSortedSet(new TreeSet<>(volumes));

@@ -26,8 +26,8 @@ public record Jvm(
     public Jvm {
         if (heapPercent < 1 || heapPercent > 90) {
             throw new IllegalArgumentException(
-                    "heapPercent: " + heapPercent
-                            + " must be from 1 to 90. The JVM needs memory outside its heap, and Kafka needs half of the memory for the page cache");
+                    "heapPercent: " + heapPercent + " must be from 1 to 50 for Kafka, or from 1 to 90 for ZooKeeper."
+                            + " The JVM needs memory outside its heap, and Kafka needs half of the memory for the page cache");
         }
         options = List.copyOf(options);
         systemProperties = Copy.of(systemProperties);

@@ -27,8 +27,8 @@ public record KafkaScripts(String folder, String suffix) {
         Objects.requireNonNull(folder, "image.scripts.folder is null");
         Objects.requireNonNull(suffix, "image.scripts.suffix is null");
         if (!Image.PATH.matcher(folder).matches()) {
-            throw new IllegalArgumentException("image.scripts: \"" + folder
-                    + "\" must be an absolute path without \"..\" or a trailing slash; write e.g. /opt/kafka/bin");
+            throw new IllegalArgumentException(
+                    "image.scripts: \"" + folder + "\" must be " + Image.PATH_RULE + "; write e.g. /opt/kafka/bin");
         }
         if (!SUFFIX.matcher(suffix).matches()) {
             throw new IllegalArgumentException(

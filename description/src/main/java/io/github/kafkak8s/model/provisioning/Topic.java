@@ -3,6 +3,7 @@ package io.github.kafkak8s.model.provisioning;
 import io.github.kafkak8s.model.broker.CleanupPolicy;
 import io.github.kafkak8s.model.unit.Size;
 import io.github.kafkak8s.records.Copy;
+import io.github.kafkak8s.records.Spelling;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Optional;
@@ -71,7 +72,7 @@ public record Topic(
      */
     public Topic retention(Duration retention) {
         if (retention.compareTo(LONGEST) > 0) {
-            throw new IllegalArgumentException("topics[" + name + "].retention: " + retention
+            throw new IllegalArgumentException("topics[" + name + "].retention: " + Spelling.duration(retention)
                     + " is more than 100 years; to keep records forever, use config(\"retention.ms\", \"-1\")");
         }
         return config("retention.ms", Long.toString(retention.toMillis()));

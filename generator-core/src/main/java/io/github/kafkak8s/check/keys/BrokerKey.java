@@ -109,7 +109,10 @@ public record BrokerKey(String name, String type, String valid, String standard)
 
     private Optional<String> whole(String value) {
         if (!value.matches(BrokerKeys.WHOLE)) {
-            return Optional.of("is not a whole number");
+            return Optional.of("is not a whole number"
+                    + Units.of(name)
+                            .map(unit -> ". Write the number of " + unit + ", without a unit")
+                            .orElse(""));
         }
         BigDecimal number = new BigDecimal(value);
         BigDecimal most = BigDecimal.valueOf(widest());

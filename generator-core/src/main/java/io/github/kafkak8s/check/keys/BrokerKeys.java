@@ -30,6 +30,8 @@ public final class BrokerKeys {
     /** A whole number, as Kafka reads it. */
     static final String WHOLE = "[+-]?[0-9]+";
 
+    static final String HEARTBEAT = "broker.heartbeat.interval.ms";
+
     static final String LISTENER = "listener.name.";
     /** Keys that brokers or their parts read although no ConfigDef has them; with any continuation behind a dot. */
     static final List<String> PREFIXES = List.of(
@@ -124,7 +126,7 @@ public final class BrokerKeys {
         return BrokerChecks.COMPARISONS.stream()
                 .filter(pair -> keys.containsKey(pair.lesser()) && keys.containsKey(pair.greater()))
                 .filter(pair -> !(cluster.coordination() instanceof ZooKeeper)
-                        || !pair.lesser().equals("broker.heartbeat.interval.ms"))
+                        || !pair.lesser().equals(HEARTBEAT))
                 .toList();
     }
 
@@ -149,7 +151,7 @@ public final class BrokerKeys {
 
     /** The valid key that most resembles a wrong one, if any does. */
     public Optional<String> nearest(String wrong) {
-        return nearest(wrong, keys.keySet().stream());
+        return Units.inOtherUnit(wrong, keys::containsKey).or(() -> nearest(wrong, keys.keySet().stream()));
     }
 
     static Optional<String> nearest(String wrong, Stream<String> keys) {

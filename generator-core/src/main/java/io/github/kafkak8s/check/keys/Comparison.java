@@ -42,7 +42,8 @@ public record Comparison(String lesser, boolean strict, String greater, Optional
                 boolean isDefault = !settings.containsKey(other);
                 problems.add(
                         ".config[" + own.get(key) + "]",
-                        pair.complaint(ofGreater, least.get(), most.get(), own.getOrDefault(other, other), isDefault));
+                        pair.complaint(
+                                keys, ofGreater, least.get(), most.get(), own.getOrDefault(other, other), isDefault));
             }
         }
     }
@@ -59,13 +60,27 @@ public record Comparison(String lesser, boolean strict, String greater, Optional
      * @param other what to call the other key
      * @param isDefault whether the other has Kafka's default
      */
-    private String complaint(boolean ofGreater, BigDecimal least, BigDecimal most, String other, boolean isDefault) {
+    private String complaint(
+            BrokerKeys keys, boolean ofGreater, BigDecimal least, BigDecimal most, String other, boolean isDefault) {
         String bound = strict ? (ofGreater ? "more than " : "less than ") : (ofGreater ? "at least " : "at most ");
         BigDecimal value = ofGreater ? most : least;
         String limit = (ofGreater ? least : most).toPlainString();
         BigDecimal step = strict ? BigDecimal.ONE : BigDecimal.ZERO;
+        String own = bound + limit;
+        BigDecimal ofOther = ofGreater ? value.subtract(step) : value.add(step);
+        if (lesser.equals(BrokerKeys.HEARTBEAT)) {
+            // Kafka starts with a longer interval, but logs an error unless two heartbeats fit into a session.
+            BigDecimal half = most.divideToIntegralValue(BigDecimal.valueOf(2));
+            BigDecimal twice = least.add(least);
+            own = ofGreater ? "at least " + twice.toPlainString() : "at most " + half.toPlainString();
+            ofOther = ofGreater ? half : twice;
+        }
+        String alternative = ofOther.toPlainString();
+        boolean isValid = keys.find(ofGreater ? lesser : greater)
+                .flatMap(key -> key.complaint(alternative))
+                .isEmpty();
         return value.toPlainString() + " must be " + bound + other + ", which is " + limit
-                + (isDefault ? " by default" : "") + ". Use " + bound + limit + ", or set " + other + "="
-                + (ofGreater ? value.subtract(step) : value.add(step)).toPlainString() + ".";
+                + (isDefault ? " by default" : "") + ". Use " + own
+                + (isValid ? ", or set " + other + "=" + alternative : "") + ".";
     }
 }

@@ -6,6 +6,7 @@ import io.github.kafkak8s.layout.Layout;
 import io.github.kafkak8s.layout.PodSet;
 import io.github.kafkak8s.model.PodSettings;
 import io.github.kafkak8s.model.pod.Environment;
+import io.github.kafkak8s.records.Spelling;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -117,6 +118,6 @@ public final class PluginRules {
                 .collect(Collectors.joining());
         String variable = pods.environment().variables().getOrDefault(VARIABLE, "");
         return (mounts.isEmpty() ? "" : ".volume(…)" + mounts)
-                + (variable.isBlank() ? "" : ".env(\"" + VARIABLE + "\", \"" + variable + "\")");
+                + (variable.isBlank() ? "" : ".env(\"" + VARIABLE + "\", " + Spelling.literal(variable) + ")");
     }
 }

@@ -1,5 +1,6 @@
 package io.github.kafkak8s.check.keys;
 
+import io.github.kafkak8s.records.Masking;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
@@ -8,10 +9,7 @@ import java.util.regex.Pattern;
  * contain them, too.
  */
 public final class Secrets {
-    private static final String WORDS = "(pass(word|wd|phrase)|secret|token|credentials?([._-]?json)?"
-            + "|jaas[._-]?config|connection[._-]?string|auth[._-]?user[._-]?info"
-            + "|(access|account|api|encryption|license|master|private|secret|shared|signing)[._-]?key"
-            + "|(^|[._-]|db|pg|admin|root|user)pass|[._-](pw|pwd))([._-]?[0-9]+)?";
+    private static final String WORDS = Masking.WORDS;
 
     /**
      * The name of a secret. One that goes on, such as {@code password.file} or {@code TOKEN_PATH}, says only where it is. JSON

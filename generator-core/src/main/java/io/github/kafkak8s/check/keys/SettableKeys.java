@@ -66,4 +66,24 @@ public final class SettableKeys {
                 .map(prefix -> "^" + prefix.replace(".", "\\.") + (prefix.endsWith(".") ? "[A-Za-z0-9._-]*$" : "$"))
                 .toList();
     }
+
+    /** Whether {@code set} accepts the key in this cluster. */
+    public static boolean isSettable(Layout layout, String key) {
+        boolean isKnown = BrokerKeys.of(layout.cluster().version()).find(key).isPresent() || BrokerKeys.isPrefixed(key);
+        return isKnown
+                && !ServerProperties.OWNED.contains(key)
+                && !SecurityKeys.isRefused(layout, key)
+                && (!BrokerKeys.isOfListener(key) || BrokerKeys.isOfOneOf(layout.endpoints(), key))
+                && (!isWithZooKeeper(key) || layout.isWithZooKeeper());
+    }
+
+    /** Whether the key has an effect only with ZooKeeper. */
+    public static boolean isWithZooKeeper(String key) {
+        return key.equals(OF_ZOOKEEPER) || (key.startsWith("zookeeper.") && ServerProperties.PLACED.contains(key));
+    }
+
+    /** {@code num.partitions} for {@code KAFKA_NUM_PARTITIONS}, and for Bitnami's {@code KAFKA_CFG_NUM_PARTITIONS}. */
+    public static String ofVariable(String name) {
+        return name.replaceFirst("^KAFKA_(CFG_)?", "").toLowerCase(Locale.ROOT).replace('_', '.');
+    }
 }

@@ -56,6 +56,13 @@ public final class TopicKeys {
                 .filter(row -> row.ofBrokers().equals(wrong))
                 .map(Row::name)
                 .findFirst()
+                .or(() -> ROWS.stream()
+                        .filter(row -> find(row.name(), version).isPresent())
+                        .filter(row -> Units.inOtherUnit(
+                                        wrong, key -> key.equals(row.name()) || key.equals(row.ofBrokers()))
+                                .isPresent())
+                        .map(Row::name)
+                        .findFirst())
                 .or(() -> BrokerKeys.nearest(
                         wrong, all().stream().filter(key -> find(key, version).isPresent())));
     }

@@ -27,6 +27,10 @@ final class Units {
         int dot = key.lastIndexOf('.');
         String unit = key.substring(dot + 1);
         Map<String, Long> units = TIMES.containsKey(unit) ? TIMES : SIZES;
+        // Forever is -1 in every unit.
+        if (key.contains("retention.") && value.equals("-1")) {
+            return inOtherUnit(key, isKey).map(other -> other + "=-1");
+        }
         if (dot < 0 || !units.containsKey(unit) || !value.matches("[0-9]{1,12}")) {
             return Optional.empty();
         }
@@ -36,5 +40,25 @@ final class Units {
                 .filter(other -> amount % other.getValue() == 0)
                 .map(other -> key.substring(0, dot + 1) + other.getKey() + "=" + amount / other.getValue())
                 .findFirst();
+    }
+
+    /** {@code log.retention.ms} for {@code log.retention.days}, if the first is a key: never a size for a time. */
+    static Optional<String> inOtherUnit(String key, Predicate<String> isKey) {
+        String stem = key.substring(0, key.lastIndexOf('.') + 1);
+        String unit = key.substring(stem.length());
+        Map<String, Long> units = TIMES.containsKey(unit) ? TIMES : SIZES;
+        return units.keySet().stream()
+                .filter(other -> units.containsKey(unit))
+                .map(other -> stem + other)
+                .filter(isKey)
+                .findFirst();
+    }
+
+    /** The unit with which a key ends, as a word. */
+    static Optional<String> of(String key) {
+        String unit = key.substring(key.lastIndexOf('.') + 1);
+        return Optional.of(unit)
+                .filter(word -> TIMES.containsKey(word) || word.equals("bytes"))
+                .map(word -> word.equals("ms") ? "milliseconds" : word);
     }
 }

@@ -8,6 +8,7 @@ import io.github.kafkak8s.layout.Layout;
 import io.github.kafkak8s.layout.Names;
 import io.github.kafkak8s.model.listener.Access;
 import io.github.kafkak8s.model.listener.Listener;
+import io.github.kafkak8s.records.Spelling;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -88,8 +89,11 @@ public final class AccessRules {
         if (ports.firstPort() < FIRST_NODE_PORT || last > LAST_NODE_PORT) {
             problems.add(
                     ".firstPort",
-                    "results in the node ports " + ports.firstPort() + " to " + last + " for " + count
-                            + " brokers, but Kubernetes allows only " + FIRST_NODE_PORT + " to " + LAST_NODE_PORT
+                    (count == 1
+                                    ? "results in the node port " + last
+                                    : "results in the node ports " + ports.firstPort() + " to " + last + " for " + count
+                                            + " brokers")
+                            + ", but Kubernetes allows only " + FIRST_NODE_PORT + " to " + LAST_NODE_PORT
                             + ". Use e.g. 30010.");
             return;
         }
@@ -110,8 +114,9 @@ public final class AccessRules {
         int count = layout.brokerCount();
         problems.addIf(
                 addresses.size() != count,
-                "has " + addresses.size() + " addresses for " + count
-                        + " brokers. List one address per broker, in pod order, with the brokers of pools last.");
+                "has " + addresses.size() + (addresses.size() == 1 ? " address" : " addresses") + " for "
+                        + Spelling.count(count, "broker")
+                        + ". List one address per broker, in pod order, with the brokers of pools last.");
         for (int ordinal = 0; ordinal < addresses.size(); ordinal++) {
             String address = addresses.get(ordinal);
             Matcher parts = ADDRESS.matcher(address);

@@ -55,6 +55,7 @@ public final class ListenerRules {
             here.addIf(!names.add(listener.name()), "is listed twice. Give each listener a unique name.");
             port(layout, here.at(".port"), listener, ports);
             protection(layout, here, listener);
+            published(layout, problems.at("networking.bootstrapServiceType"), listener);
             listener.tokens().ifPresent(tokens -> TokenRules.check(here.at(".tokens"), tokens));
             PeerRules.check(here.at(".peers"), listener.peers());
             here.addIf(
@@ -113,6 +114,21 @@ public final class ListenerRules {
                 open && listener.certificates().isPresent(),
                 ".certificates",
                 "have no effect, because the listener does not use TLS. Remove them, or use Listener.scram.");
+    }
+
+    /** Only advice, because clusters that were described before acceptOpen() existed must still render. */
+    private static void published(Layout layout, Problems problems, Listener listener) {
+        boolean isForAll =
+                listener.peers().isEmpty() || listener.sourceRanges().stream().anyMatch(range -> range.endsWith("/0"));
+        problems.adviseIf(
+                layout.cluster().networking().isBootstrapOutside()
+                        && !listener.isOutside()
+                        && !listener.isEncrypted()
+                        && isForAll,
+                layout.cluster().networking().bootstrapType() + " exposes the listener " + listener.name()
+                        + " outside Kubernetes, without TLS and to every address." + " Restrict the addresses with "
+                        + (layout.cluster().listeners().isEmpty() ? "clientPeers(…)" : "the listener's peers(…)")
+                        + ", or use Listener.scram.");
     }
 
     /** Whether the description restricts who may connect. For internal listeners, the own namespace is only the default. */

@@ -41,7 +41,7 @@ public final class PeerRules {
                 name != null && !NameRules.NAMESPACE.matcher(name).matches(),
                 ".namespace",
                 "\"" + name + "\" is not a valid namespace name, so this peer would match no pod."
-                        + " Use at most 63 lower-case letters, digits and \"-\".");
+                        + " Use at most 63 lower-case letters, digits and \"-\", starting and ending with a letter or digit.");
         LabelRules.labels(problems.at(".namespace"), namespace);
         LabelRules.labels(problems.at(".podLabel"), peer.podLabels());
         peer.cidr()

@@ -7,6 +7,7 @@ import io.github.kafkak8s.layout.TlsSecret;
 import io.github.kafkak8s.model.listener.Certificates;
 import io.github.kafkak8s.model.listener.Listener;
 import io.github.kafkak8s.model.listener.Security;
+import io.github.kafkak8s.records.Spelling;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -74,8 +75,8 @@ public final class SecurityRules {
                     subject.isEmpty(),
                     "security.certificates.subject",
                     "is missing. With ACLs, the brokers would reject each other."
-                            + " Add the certificate's subject with Certificates.secret(\"" + given.name()
-                            + "\").subject(\"CN=…\").");
+                            + " Add the certificate's subject with Certificates.secret("
+                            + Spelling.literal(given.name()) + ").subject(\"CN=…\").");
             subject.ifPresent(name -> subject(problems.at("security.certificates.subject"), name));
         }
         List<String> users = security.superUsers();

@@ -53,7 +53,9 @@ public final class CompanionRules {
             here.addIf(
                     !names.add(companion.name())
                             || OF_PODS.matcher(companion.name()).matches(),
-                    "has the same name as another companion or a part of the cluster. Rename or remove this companion.");
+                    isBuiltInTwice(layout, companion)
+                            ? "is listed twice. Remove one."
+                            : "has the same name as another companion or a part of the cluster. Rename or remove this companion.");
             Login login = Login.of(layout, companion);
             here.addIf(
                     !login.application().uses().isEmpty()
@@ -114,5 +116,14 @@ public final class CompanionRules {
                 ".access",
                 "has no effect in broker pods, which have no Secret for the companion."
                         + " Run the companion in its own pod.");
+    }
+
+    /** The companions of this library have fixed names. */
+    private static boolean isBuiltInTwice(Layout layout, Companion<?> companion) {
+        return companion.getClass().getPackageName().equals(Companion.class.getPackageName())
+                && layout.cluster().companions().stream()
+                                .filter(companion.getClass()::isInstance)
+                                .count()
+                        > 1;
     }
 }

@@ -4,20 +4,25 @@ import io.github.kafkak8s.check.Grammar;
 import io.github.kafkak8s.check.LabelRules;
 import io.github.kafkak8s.check.NameRules;
 import io.github.kafkak8s.check.Problems;
+import io.github.kafkak8s.check.keys.BrokerKey;
+import io.github.kafkak8s.check.keys.BrokerKeys;
 import io.github.kafkak8s.check.keys.Secrets;
+import io.github.kafkak8s.check.keys.SecurityKeys;
 import io.github.kafkak8s.check.keys.SettableKeys;
 import io.github.kafkak8s.config.LoggingConfig;
 import io.github.kafkak8s.config.StartScripts;
+import io.github.kafkak8s.layout.Layout;
 import io.github.kafkak8s.layout.PodSet;
 import io.github.kafkak8s.model.KafkaCluster;
 import io.github.kafkak8s.model.pod.Environment;
 import io.github.kafkak8s.model.pod.EnvironmentReference;
 import io.github.kafkak8s.model.pod.EnvironmentSource;
+import io.github.kafkak8s.records.Spelling;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -71,14 +76,19 @@ public final class EnvironmentRules {
                     HEAP.matcher(value).find() && !owned.contains(name),
                     "sets the heap of every JVM in the pod, regardless of the pod's memory. Use heap or heapPercent.");
             if (podSet.isKafka()) {
-                kafka(podSet.cluster(), here, name, value);
+                kafka(podSet.layout(), here, name, value);
             }
         });
-        environment(problems, environment);
+        environment(problems, environment, name -> podSet.isKafka() && isSetting(podSet.cluster(), name));
     }
 
     /** Checks the variables of any container. */
     static void environment(Problems problems, Environment environment) {
+        environment(problems, environment, name -> false);
+    }
+
+    /** @param isRefused whether a variable is refused anyway, so that envFromSecret would not help */
+    private static void environment(Problems problems, Environment environment, Predicate<String> isRefused) {
         Set<String> names = new HashSet<>(environment.variables().keySet());
         for (EnvironmentReference reference : environment.references()) {
             Problems here = problems.at(".env[" + reference.name() + "]");
@@ -99,7 +109,7 @@ public final class EnvironmentRules {
                     "has " + bytes + " bytes including its name, but Linux allows at most " + (LONGEST - 1)
                             + " per environment variable. Mount the value as a file from a ConfigMap.");
             here.addIf(
-                    Secrets.isVariable(name, value),
+                    Secrets.isVariable(name, value) && !isRefused.test(name),
                     "looks like a secret, and would end up in Git. Store it in a Kubernetes Secret, and use"
                             + " envFromSecret.");
         });
@@ -134,14 +144,15 @@ public final class EnvironmentRules {
     }
 
     /** What other ways to run Kafka's image read, or what the tools in a pod would read, too. */
-    private static void kafka(KafkaCluster cluster, Problems problems, String name, String value) {
-        String key = name.replaceFirst("^KAFKA_", "").toLowerCase(Locale.ROOT).replace('_', '.');
-        if (name.startsWith("KAFKA_")
-                && SettableKeys.variables(cluster.version()).stream()
-                        .anyMatch(pattern ->
-                                Pattern.compile(pattern).matcher(name).find())) {
-            problems.add("has no effect, because the pods do not run the image's entrypoint, which reads it."
-                    + " Use Brokers.of(…).config(c -> c.set(\"" + key + "\", \"" + value + "\")) instead.");
+    private static void kafka(Layout layout, Problems problems, String name, String value) {
+        if (isSetting(layout.cluster(), name)) {
+            problems.add("has no effect, because the pods do not run the image's entrypoint, which reads it. "
+                    + instead(layout, name, value));
+        } else if (name.startsWith("KAFKA_CFG_")) {
+            problems.adviseIf(
+                    true,
+                    "has no effect, because the pods do not run Bitnami's entrypoint, which reads it. "
+                            + instead(layout, name, value));
         }
         problems.addIf(
                 AGENT.matcher(value).find(),
@@ -150,6 +161,33 @@ public final class EnvironmentRules {
                 COLLECTOR.matcher(value).find(),
                 "selects a garbage collector for every JVM in the pod."
                         + " The probes already use a different collector, so they would fail. Use garbageCollector.");
+    }
+
+    private static boolean isSetting(KafkaCluster cluster, String name) {
+        return name.startsWith("KAFKA_")
+                && SettableKeys.variables(cluster.version()).stream()
+                        .anyMatch(pattern ->
+                                Pattern.compile(pattern).matcher(name).find());
+    }
+
+    /** What to do with a variable that stands for a broker setting. It advises only what {@code set} accepts. */
+    private static String instead(Layout layout, String name, String value) {
+        String key = SettableKeys.ofVariable(name);
+        if (SecurityKeys.isRefused(layout, key)) {
+            return "Remove it, and configure TLS and authentication with security(…) and listeners(…).";
+        }
+        if (!SettableKeys.isSettable(layout, key)) {
+            return "Remove it. You cannot set " + key + " in this cluster.";
+        }
+        boolean isSecret = BrokerKeys.of(layout.cluster().version())
+                .find(key)
+                .map(BrokerKey::isSecret)
+                .orElseGet(() -> Secrets.isName(key));
+        return isSecret || Secrets.isIn(value)
+                ? "Store the value in a Kubernetes Secret, and refer to it with a config provider in the broker setting "
+                        + key + "."
+                : "Use Brokers.of(…).config(c -> c.set(" + Spelling.literal(key) + ", " + Spelling.literal(value)
+                        + ")) instead.";
     }
 
     private static void source(Problems problems, EnvironmentSource source) {

@@ -6,7 +6,6 @@ import io.github.kafkak8s.layout.PodSet;
 import io.github.kafkak8s.model.pod.Jvm;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** Checks JVM options. The shell and the scripts of the images must pass them on unchanged. */
@@ -64,6 +63,14 @@ public final class JvmRules {
     }
 
     private static void option(Problems problems, String option) {
+        if (Secrets.isIn(option)) {
+            problems.add(SECRET);
+            return;
+        }
+        if (!option.startsWith("-")) {
+            problems.add("does not start with \"-\". Write the whole option, e.g. \"-XX:MaxDirectMemorySize=512m\".");
+            return;
+        }
         if (!OPTION.matcher(option).matches()) {
             problems.add("would not pass through the shell unchanged. An option is one word that starts with \"-\""
                     + " and contains only letters, digits and . _ , : ; / = + @ % * -. Use e.g."
@@ -74,7 +81,6 @@ public final class JvmRules {
                 .filter(entry -> entry.getKey().matcher(option).matches())
                 .findFirst()
                 .map(Map.Entry::getValue)
-                .or(() -> Optional.of(SECRET).filter(secret -> Secrets.isIn(option)))
                 .ifPresent(problems::add);
     }
 

@@ -110,7 +110,7 @@ public final class MountRules {
             String at = mount.path();
             Problems here = problems.at(".mount[" + at + "]");
             if (!StorageRules.isPath(at)) {
-                here.add("must be an absolute path without \"..\" or a trailing slash. Use e.g. \"/opt/plugins\".");
+                here.add(StorageRules.notAPath(at, "/opt/plugins"));
                 continue;
             }
             taken.stream()

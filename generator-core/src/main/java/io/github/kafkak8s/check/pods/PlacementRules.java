@@ -1,6 +1,7 @@
 package io.github.kafkak8s.check.pods;
 
 import io.github.kafkak8s.check.LabelRules;
+import io.github.kafkak8s.check.NameRules;
 import io.github.kafkak8s.check.Problems;
 import io.github.kafkak8s.layout.DataVolume;
 import io.github.kafkak8s.layout.PodSet;
@@ -8,6 +9,8 @@ import io.github.kafkak8s.model.placement.Placement;
 import io.github.kafkak8s.model.placement.SchedulingClasses;
 import io.github.kafkak8s.model.placement.Toleration;
 import io.github.kafkak8s.model.storage.LocalVolumes;
+import io.github.kafkak8s.records.Spelling;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -45,11 +48,10 @@ public final class PlacementRules {
     }
 
     private static void name(Problems problems, String what, Optional<String> name) {
-        name.ifPresent(
-                given -> problems.addIf(
-                        !LabelRules.isDnsSubdomain(given),
-                        "\"" + given + "\" is not a valid " + what
-                                + " name. Use lower-case letters, digits, \"-\" and \".\", or omit the name to use the default."));
+        name.ifPresent(given -> problems.addIf(
+                !LabelRules.isDnsSubdomain(given),
+                "\"" + given + "\" is not a valid " + what + " name. " + NameRules.OBJECT_RULE
+                        + " For the default, omit the name."));
     }
 
     private static void tolerations(Problems problems, List<Toleration> tolerations) {
@@ -68,13 +70,27 @@ public final class PlacementRules {
             here.addIf(taints.indexOf(taints.get(i)) < i, "the same taint is tolerated twice. Remove one toleration.");
             toleration.value().ifPresent(value -> LabelRules.value(here, value));
             toleration.period().ifPresent(period -> {
-                here.addIf(
-                        period.isNegative() || !ResourceRules.isWholeSeconds(period),
-                        period + " is not a whole number of seconds. Use e.g. Duration.ofMinutes(20).");
+                period(
+                        isOfFailedNode(tolerations, toleration, period) ? problems.at(".stayOnFailedNode") : here,
+                        period);
                 here.addIf(
                         !toleration.effect().equals(Optional.of(Toleration.Effect.NO_EXECUTE)),
                         "a time limit applies only to the effect NoExecute. Use evictAfter without effect(…).");
             });
         }
+    }
+
+    /** Whether it is one of the two tolerations that {@code stayOnFailedNode} adds. */
+    private static boolean isOfFailedNode(List<Toleration> all, Toleration toleration, Duration period) {
+        List<Toleration> both = Placement.anywhere().stayOnFailedNode(period).tolerations();
+        return both.contains(toleration) && all.containsAll(both);
+    }
+
+    private static void period(Problems problems, Duration period) {
+        problems.addIf(
+                period.isNegative() || !ResourceRules.isWholeSeconds(period),
+                Spelling.duration(period)
+                        + (period.isNegative() ? " is negative." : " is not a whole number of seconds.")
+                        + " Use e.g. Duration.ofMinutes(20).");
     }
 }

@@ -11,6 +11,7 @@ import io.github.kafkak8s.model.PodSettings;
 import io.github.kafkak8s.model.pod.Resources;
 import io.github.kafkak8s.model.unit.Cpu;
 import io.github.kafkak8s.model.unit.Size;
+import io.github.kafkak8s.records.Spelling;
 import java.time.Duration;
 
 /** Checks memory, CPU and the times for start and stop. */
@@ -48,7 +49,8 @@ public final class ResourceRules {
             here.addIf(
                     start.toSeconds() >= 1 && isWholeSeconds(start) && start.compareTo(LEAST_START) < 0,
                     ".startupTimeout",
-                    start + " is too short for a server to start, so Kubernetes would keep restarting it."
+                    Spelling.duration(start)
+                            + " is too short for a server to start, so Kubernetes would keep restarting it."
                             + " Use at least Duration.ofSeconds(" + LEAST_START.toSeconds() + ").");
         }
         if (layout.cluster().metrics() instanceof Metrics.JmxSidecar sidecar) {
@@ -111,12 +113,12 @@ public final class ResourceRules {
                 podSet.kind() == PodSet.Kind.BROKER
                         && grace.toSeconds() >= 1
                         && grace.compareTo(StopDelay.LEAST_SHUTDOWN) < 0,
-                grace + " is too short for a broker to hand over its partitions."
+                Spelling.duration(grace) + " is too short for a broker to hand over its partitions."
                         + " The broker would have to recover its logs at each start. Use at least Duration.ofSeconds("
                         + StopDelay.LEAST_SHUTDOWN.toSeconds() + ").");
         problems.addIf(
                 !delay.isZero() && grace.toSeconds() >= 1 && grace.compareTo(least) < 0,
-                grace + " is too short. The pod spends the first " + delay.toSeconds()
+                Spelling.duration(grace) + " is too short. The pod spends the first " + delay.toSeconds()
                         + " seconds waiting for brokers that stop at the same time. Use at least Duration.ofSeconds("
                         + least.toSeconds() + ").");
     }
@@ -124,7 +126,11 @@ public final class ResourceRules {
     private static void time(Problems problems, Duration time) {
         problems.addIf(
                 time.toSeconds() < 1 || !isWholeSeconds(time) || time.compareTo(LONGEST) > 0,
-                time + " must be a whole number of seconds, from 1 second to 1 week. Use e.g. Duration.ofMinutes(2).");
+                Spelling.duration(time)
+                        + (time.toSeconds() < 1 || time.compareTo(LONGEST) > 0
+                                ? " is not between 1 second and 1 week."
+                                : " is not a whole number of seconds.")
+                        + " Use e.g. Duration.ofMinutes(2).");
     }
 
     static boolean isWholeSeconds(Duration time) {

@@ -11,6 +11,7 @@ import io.github.kafkak8s.model.provisioning.Application;
 import io.github.kafkak8s.model.provisioning.Application.Use;
 import io.github.kafkak8s.model.provisioning.Provisioning;
 import io.github.kafkak8s.model.provisioning.Topic;
+import io.github.kafkak8s.records.Spelling;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -89,7 +90,7 @@ public final class ApplicationRules {
 
     private static void testTopic(Provisioning provisioning, Problems problems, String name) {
         Problems here = problems.at("provisioning.testClients");
-        here.addIf(described(provisioning).stream().noneMatch(name::equals), missing(name));
+        here.addIf(described(provisioning).stream().noneMatch(name::equals), missing(provisioning, name));
         provisioning.applications().stream()
                 .filter(application -> Stream.of(Use.CONSUMES, Use.PRODUCES, Use.OWNS)
                         .anyMatch(use -> application.uses(use).contains(name)))
@@ -126,7 +127,9 @@ public final class ApplicationRules {
                 .filter(listener -> !listener.isOutside())
                 .map(listener -> listener.name())
                 .collect(Collectors.joining(", "));
-        String fix = names.isEmpty() ? "Add Listener.scram(\"client\", 9092)." : "Use one of " + names + ".";
+        String fix = names.isEmpty()
+                ? "Add Listener.scram(\"client\", 9092)."
+                : (names.contains(", ") ? "Use one of " : "Use the listener ") + names + ".";
         here.addIf(
                 login.application()
                         .listener()
@@ -217,8 +220,8 @@ public final class ApplicationRules {
             }
         }
         needed(provisioning, application)
-                .forEach((topic, use) ->
-                        problems.addIf(!described(provisioning).contains(topic), "." + use, missing(topic)));
+                .forEach((topic, use) -> problems.addIf(
+                        !described(provisioning).contains(topic), "." + use, missing(provisioning, topic)));
         problems.addIf(!any, "does not use any topic. Add consumes(…) or produces(…), or remove the application.");
     }
 
@@ -248,8 +251,13 @@ public final class ApplicationRules {
                 .toList();
     }
 
-    private static String missing(String topic) {
-        return "\"" + topic + "\" is not a topic in the description. Add Topic.named(\"" + topic
-                + "\") to topics, or correct the name.";
+    private static String missing(Provisioning provisioning, String topic) {
+        if (provisioning.topics().stream()
+                .anyMatch(one -> one.isDeleted() && one.name().equals(topic))) {
+            return "\"" + topic
+                    + "\" is marked as deleted. Stop using the topic here, or remove deleted() from the topic.";
+        }
+        return "\"" + topic + "\" is not a topic in the description. Add Topic.named(" + Spelling.literal(topic)
+                + ") to topics, or correct the name.";
     }
 }

@@ -28,8 +28,7 @@ public final class RebalancingRules {
         int leaving = 0;
         for (PodSet podSet : layout.allBrokers()) {
             Brokers brokers = (Brokers) podSet.group();
-            if (brokers.leaving() != 0) {
-                group(layout, problems, podSet, brokers);
+            if (brokers.leaving() != 0 && group(layout, problems, podSet, brokers)) {
                 leaving += podSet.leaving().size();
             }
         }
@@ -38,20 +37,28 @@ public final class RebalancingRules {
         }
     }
 
-    private static void group(Layout layout, Problems problems, PodSet podSet, Brokers brokers) {
+    /** Whether this many brokers can be removed at all. */
+    private static boolean group(Layout layout, Problems problems, PodSet podSet, Brokers brokers) {
         Problems here = problems.at(podSet.path() + ".leaving");
         int most = brokers.count() - (podSet.pool().isPresent() ? 0 : 1);
-        here.addIf(
-                brokers.leaving() < 0 || brokers.leaving() > most,
-                brokers.leaving() + " must be from 0 to " + most + ", because there are " + brokers.count()
-                        + " brokers.");
-        here.addIf(
-                podSet.isQuorum(),
-                "these brokers are also controllers (combined mode), so their number is fixed. Remove leaving(…).");
+        if (podSet.isQuorum()) {
+            here.add(
+                    "these brokers are also controllers (combined mode), so their number is fixed. Remove leaving(…).");
+            return false;
+        }
+        if (brokers.leaving() < 0 || brokers.leaving() > most) {
+            here.add(
+                    most < 1
+                            ? "requires at least 2 brokers, because one must remain. Remove leaving(…)."
+                            : brokers.leaving() + " must be from 0 to " + most + ", because there "
+                                    + (brokers.count() == 1 ? "is 1 broker." : "are " + brokers.count() + " brokers."));
+            return false;
+        }
         here.addIf(
                 layout.cluster().provisioning().rebalancing().isEmpty(),
                 "requires rebalancing to move the replicas to other brokers."
                         + " Add provisioning(p -> p.rebalancing(Size.mebibytes(50))).");
+        return true;
     }
 
     private static void replication(Layout layout, Problems problems, int staying) {

@@ -9,6 +9,7 @@ import io.github.kafkak8s.layout.Layout;
 import io.github.kafkak8s.model.KafkaVersion;
 import io.github.kafkak8s.model.provisioning.Topic;
 import io.github.kafkak8s.model.provisioning.TopicLimits;
+import io.github.kafkak8s.records.Spelling;
 import java.math.BigDecimal;
 import java.util.HashMap;
 import java.util.Map;
@@ -91,8 +92,8 @@ public final class TopicRules {
     private static void name(Problems problems, String name) {
         problems.addIf(
                 !VALID.matcher(name).matches(),
-                "is not a valid name: at most 249 letters, digits, \".\", \"_\" and \"-\", and not two \".\" at the beginning. Use e.g."
-                        + " \"orders\".");
+                "is not a valid topic name. Use 1 to 249 letters, digits, \".\", \"_\" and \"-\", e.g. \"orders\"."
+                        + " The name must not be \".\" or start with \"..\".");
         problems.addIf(
                 name.startsWith("__"),
                 "begins with \"__\", which is reserved for Kafka's internal topics. Use a different name.");
@@ -148,7 +149,8 @@ public final class TopicRules {
                     TopicKeys.isOfTools(key)
                             ? "is managed by the tools that move replicas. Remove it."
                             : "is not a topic setting in Kafka " + version + "."
-                                    + TopicKeys.inOwnUnit(key, value, version)
+                                    + option(key)
+                                            .or(() -> TopicKeys.inOwnUnit(key, value, version))
                                             .map(setting -> " Use " + setting + ".")
                                             .or(() -> TopicKeys.nearest(key, version)
                                                     .map(nearest -> " Did you mean " + nearest + "?"))
@@ -156,6 +158,16 @@ public final class TopicRules {
         } else {
             known.get().complaint(value).ifPresent(complaint -> here.add("\"" + value + "\" " + complaint + "."));
         }
+    }
+
+    /** The option of a topic for what people take for a setting. */
+    private static Optional<String> option(String key) {
+        if (key.matches("(num[.])?partitions")) {
+            return Optional.of("partitions(…)");
+        }
+        return key.matches("(?i)(default[.])?replication[._-]?factor|replicas")
+                ? Optional.of("replicationFactor(…)")
+                : Optional.empty();
     }
 
     private static void limits(Layout layout, Problems problems, Topic topic) {
@@ -175,7 +187,8 @@ public final class TopicRules {
                         && (new BigDecimal(retention).signum() < 0
                                 || new BigDecimal(retention).compareTo(BigDecimal.valueOf(most)) > 0),
                 ".config[retention.ms]",
-                retention + " exceeds this cluster's limit of " + most + ". Use a smaller value.");
+                retention + (retention.startsWith("-") ? " (forever)" : " ms") + " exceeds this cluster's limit of "
+                        + most + " ms (" + Spelling.duration(limits.retention().get()) + "). Use a shorter retention.");
     }
 
     private static void exceeds(Problems problems, int number, Optional<Integer> limit) {

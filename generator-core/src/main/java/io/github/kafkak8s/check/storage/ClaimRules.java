@@ -138,9 +138,8 @@ public final class ClaimRules {
                 .ifPresent(name -> problems.addIf(
                         !LabelRules.isDnsSubdomain(name),
                         ".storageClass",
-                        "\"" + name
-                                + "\" is not a valid StorageClass name. Use lower-case letters, digits, \"-\" and \".\", or"
-                                + " omit the name to use the default class."));
+                        "\"" + name + "\" is not a valid StorageClass name. " + NameRules.OBJECT_RULE
+                                + " For the default class, omit the name."));
     }
 
     private static void selector(KafkaCluster cluster, Problems problems, Claim claim) {

@@ -6,11 +6,13 @@ import io.github.kafkak8s.config.ServerProperties;
 import io.github.kafkak8s.layout.DataVolume;
 import io.github.kafkak8s.layout.Layout;
 import io.github.kafkak8s.layout.PodSet;
-import io.github.kafkak8s.model.KafkaCluster;
 import io.github.kafkak8s.model.placement.Placement;
 import io.github.kafkak8s.model.placement.Topology;
 import io.github.kafkak8s.model.storage.EmptyDir;
+import io.github.kafkak8s.records.Spelling;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /** Checks emptyDir volumes: what is lost with a pod must have copies elsewhere. */
 public final class EmptyDirRules {
@@ -66,7 +68,7 @@ public final class EmptyDirRules {
         }
         problems.addIf(emptyDir.dataLossAccepted(), "contradicts acceptDataLoss(). Remove one of the two.");
         if (records) {
-            copies(podSet.cluster(), problems, pods);
+            copies(podSet.layout(), problems, pods);
         }
         if (quorum) {
             majority(problems, podSet.group().count(), pods);
@@ -84,18 +86,30 @@ public final class EmptyDirRules {
                         + " Use placement(Placement.separate(Topology.HOST)…).");
     }
 
-    private static void copies(KafkaCluster cluster, Problems problems, int pods) {
-        Map<String, String> settings = ServerProperties.replication(cluster);
-        for (String key : ReplicationRules.FACTORS) {
-            int factor = ReplicationRules.number(settings, key);
-            problems.addIf(
-                    factor > 0 && factor <= pods,
-                    pods + (pods == 1 ? " pod" : " pods") + " could hold all replicas of a partition, because " + key
-                            + "=" + factor
-                            + ". Raise that setting to at least " + (pods + 1L)
-                            + (factor > 1
-                                    ? ", or use survivesLossOf(" + (factor - 1) + ")."
-                                    : ", or use Storage.claim."));
+    private static void copies(Layout layout, Problems problems, int pods) {
+        Map<String, String> settings = ServerProperties.replication(layout.cluster());
+        List<String> low = ReplicationRules.FACTORS.stream()
+                .filter(key ->
+                        ReplicationRules.number(settings, key) > 0 && ReplicationRules.number(settings, key) <= pods)
+                .toList();
+        if (low.isEmpty()) {
+            return;
+        }
+        int least = low.stream()
+                .mapToInt(key -> ReplicationRules.number(settings, key))
+                .min()
+                .orElseThrow();
+        String use = least > 1 ? "survivesLossOf(" + (least - 1) + ")" : "Storage.claim";
+        if (pods >= layout.brokerCount()) {
+            problems.add("the cluster has only " + Spelling.count(layout.brokerCount(), "broker") + ", so losing "
+                    + Spelling.count(pods, "pod") + " loses all records. Use " + use + ", or add brokers.");
+        } else {
+            problems.add(Spelling.count(pods, "pod") + " could hold all replicas of a partition, because "
+                    + low.stream()
+                            .map(key -> key + "=" + ReplicationRules.number(settings, key))
+                            .collect(Collectors.joining(", "))
+                    + ". Raise " + (low.size() == 1 ? "that setting" : "these settings") + " to at least " + (pods + 1L)
+                    + ", or use " + use + ".");
         }
     }
 
@@ -103,8 +117,11 @@ public final class EmptyDirRules {
         int most = (voters - 1) / 2;
         problems.addIf(
                 pods > most && voters > 0,
-                Math.max(0, voters - pods) + " of " + voters
-                        + " pods would keep their metadata, which is not a majority. Use "
-                        + (most > 0 ? "survivesLossOf(" + most + "), or " : "") + (2L * pods + 1) + " pods.");
+                (voters == 1
+                                ? "the only pod would lose its metadata"
+                                : Math.max(0, voters - pods) + " of " + voters
+                                        + " pods would keep their metadata, which is not a majority")
+                        + ". Use " + (most > 0 ? "survivesLossOf(" + most + "), or " : "") + (2L * pods + 1)
+                        + " pods.");
     }
 }

@@ -130,9 +130,7 @@ public final class StaticVolumeRules {
     private static void place(Problems problems, Place place, List<Place> taken) {
         String path = place.path();
         if (!StorageRules.isPath(path)) {
-            problems.add("\"" + path
-                    + "\" must be an absolute path without \"..\", and contain only letters, digits, \"-\", \"_\""
-                    + " and \".\". Use e.g. \"/mnt/kafka-0\".");
+            problems.add("\"" + path + "\" " + StorageRules.notAPath(path, "/mnt/kafka-0"));
             return;
         }
         problems.addIf(

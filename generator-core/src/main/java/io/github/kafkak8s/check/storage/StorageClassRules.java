@@ -1,6 +1,7 @@
 package io.github.kafkak8s.check.storage;
 
 import io.github.kafkak8s.check.LabelRules;
+import io.github.kafkak8s.check.NameRules;
 import io.github.kafkak8s.check.Problems;
 import io.github.kafkak8s.check.keys.Secrets;
 import io.github.kafkak8s.layout.DataVolume;
@@ -31,9 +32,7 @@ public final class StorageClassRules {
             Problems here = problems.at("storageClass[" + one.name() + "]");
             here.addIf(
                     !LabelRules.isDnsSubdomain(one.name()),
-                    "\"" + one.name()
-                            + "\" is not a valid StorageClass name. Use lower-case letters, digits, \"-\" and \".\", e.g."
-                            + " \"kafka-ssd\".");
+                    "\"" + one.name() + "\" is not a valid StorageClass name. " + NameRules.OBJECT_RULE);
             here.addIf(!names.add(one.name()), "is listed twice. Give each StorageClass a unique name.");
             here.addIf(
                     !LabelRules.isKey(one.provisioner().toLowerCase(Locale.ROOT)),

@@ -56,7 +56,7 @@ public final class StorageRules {
         String path = podSet.mountPath();
         Problems here = problems.at(".mountPath");
         if (!isPath(path)) {
-            here.add("\"" + path + "\" must be an absolute path without \"..\". Use e.g. \"/var/lib/kafka/data\".");
+            here.add("\"" + path + "\" " + notAPath(path, RECORDS));
             return false;
         }
         Optional<String> collision = Stream.concat(TAKEN.stream(), scripts(podSet).stream())
@@ -113,11 +113,7 @@ public final class StorageRules {
             return;
         }
         for (String dir : dirs) {
-            here.addIf(
-                    !isPath(dir),
-                    "\"" + dir
-                            + "\" must be an absolute path without a trailing slash, and contain only letters, digits,"
-                            + " \"-\", \"_\" and \".\". Use e.g. \"" + podSet.mountPath() + "/logs\".");
+            here.addIf(!isPath(dir), "\"" + dir + "\" " + notAPath(dir, podSet.mountPath() + "/logs"));
             here.addIf(
                     mounts.contains(dir) && !podSet.logFolder().isEmpty(),
                     "\"" + dir
@@ -146,6 +142,24 @@ public final class StorageRules {
 
     public static boolean isPath(String text) {
         return PATH.matcher(text).matches();
+    }
+
+    /** The rule that a text breaks if it is not {@linkplain #isPath a path}, and the fix. */
+    public static String notAPath(String text, String example) {
+        String use = " Use e.g. \"" + example + "\".";
+        if (!text.startsWith("/")) {
+            return "is not an absolute path." + use;
+        }
+        if (text.equals("/")) {
+            return "is the root directory." + use;
+        }
+        if (text.endsWith("/") || text.contains("//")) {
+            return text.endsWith("/")
+                    ? "ends with a slash. Remove the slash."
+                    : "has two slashes in a row. Remove one.";
+        }
+        return "is not a valid path. Folder names may contain only ASCII letters, digits, \".\", \"_\" and \"-\", and must not start with \".\" or \"-\"."
+                + use;
     }
 
     /** The folder of Kafka's commands, where it is in none of those that every image needs. */

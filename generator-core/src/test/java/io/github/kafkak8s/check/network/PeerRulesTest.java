@@ -27,9 +27,9 @@ class PeerRulesTest {
         return Stream.of(
                 arguments(
                         kraft().networking(n -> n.bootstrapServiceAnnotation("my load balancer", "x")),
-                        "networking.bootstrapServiceAnnotation[my load balancer]: the key is not a valid label key."
-                                + " Use at most 63 letters, digits, \"-\", \"_\" and \".\", optionally after a DNS prefix and"
-                                + " \"/\", e.g. \"example.com/tier\"."),
+                        "networking.bootstrapServiceAnnotation[my load balancer]: the key is not a valid label"
+                                + " key. Use at most 63 letters, digits, \"-\", \"_\" and \".\", starting and ending with a"
+                                + " letter or digit. A DNS prefix is optional, e.g. \"example.com/tier\"."),
                 arguments(
                         kraft().networking(n -> n.bootstrapServiceAnnotation("a", "\ud800")),
                         "networking.bootstrapServiceAnnotation[a]: the value contains half of a Unicode surrogate"
@@ -47,12 +47,13 @@ class PeerRulesTest {
                 arguments(
                         peers(NetworkPeer.namespace("Shop")),
                         "listeners[client].peers[0].namespace: \"Shop\" is not a valid namespace name, so this peer"
-                                + " would match no pod. Use at most 63 lower-case letters, digits and \"-\"."),
+                                + " would match no pod. Use at most 63 lower-case letters, digits and \"-\", starting and"
+                                + " ending with a letter or digit."),
                 arguments(
                         peers(NetworkPeer.pods("my app", "cart")),
-                        "listeners[client].peers[0].podLabel[my app]: the key is not a valid label key."
-                                + " Use at most 63 letters, digits, \"-\", \"_\" and \".\", optionally after a DNS prefix and"
-                                + " \"/\", e.g. \"example.com/tier\"."),
+                        "listeners[client].peers[0].podLabel[my app]: the key is not a valid label key. Use at"
+                                + " most 63 letters, digits, \"-\", \"_\" and \".\", starting and ending with a letter or digit."
+                                + " A DNS prefix is optional, e.g. \"example.com/tier\"."),
                 arguments(
                         peers(NetworkPeer.cidr("broker.example.com/24")),
                         "listeners[client].peers[0].cidr: \"broker.example.com/24\" is not a valid CIDR."

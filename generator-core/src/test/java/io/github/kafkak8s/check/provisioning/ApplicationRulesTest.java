@@ -55,8 +55,8 @@ class ApplicationRulesTest {
                                 + " Add Topic.named(\"order\") to topics, or correct the name."),
                 arguments(
                         SECURED.topics(Topic.named("orders").deleted()).applications(BILLING),
-                        "applications[billing].consumes: \"orders\" is not a topic in the description."
-                                + " Add Topic.named(\"orders\") to topics, or correct the name."),
+                        "applications[billing].consumes: \"orders\" is marked as deleted."
+                                + " Stop using the topic here, or remove deleted() from the topic."),
                 arguments(
                         SECURED.applications(BILLING.groups("a b").transactionalIds("a,b")),
                         "applications[billing].transactionalIds: \"a,b\" is not a valid name or prefix."
@@ -80,8 +80,9 @@ class ApplicationRulesTest {
                                 + " access. Remove security.acls(false), or remove the application."),
                 arguments(
                         SECURED.applications(BILLING.passwordSecret("My_Secret")),
-                        "applications[billing].passwordSecret: \"My_Secret\" is not a valid Secret name."
-                                + " Use lower-case letters, digits, \"-\" and \".\"."),
+                        "applications[billing].passwordSecret: \"My_Secret\" is not a valid Secret name. Use at"
+                                + " most 253 lower-case letters, digits, \"-\" and \".\", starting and ending with a letter or"
+                                + " digit."),
                 arguments(
                         SECURED.applications(BILLING.listener("jobs").passwordSecret("vault")),
                         "applications[billing].passwordSecret: has no effect, because the listener jobs"

@@ -31,8 +31,8 @@ class TopicRulesTest {
         return Stream.of(
                 arguments(
                         topics(Topic.named("or ders")),
-                        "topics[or ders]: is not a valid name: at most 249 letters, digits, \".\", \"_\" and \"-\", and not two"
-                                + " \".\" at the beginning. Use e.g. \"orders\"."),
+                        "topics[or ders]: is not a valid topic name. Use 1 to 249 letters, digits, \".\", \"_\" and"
+                                + " \"-\", e.g. \"orders\". The name must not be \".\" or start with \"..\"."),
                 arguments(
                         topics(Topic.named("__consumer_offsets")),
                         "topics[__consumer_offsets]: begins with \"__\", which is reserved for Kafka's internal"
@@ -240,9 +240,9 @@ class TopicRulesTest {
                 topics[a].replicationFactor: 3 exceeds this cluster's limit of 2. Use a smaller value.
                 topics[a]: has no retention, but this cluster limits retention to 2592000000 ms. Add retention(…).
                 topics[b].replicationFactor: 3 exceeds this cluster's limit of 2. Use a smaller value.
-                topics[b].config[retention.ms]: 2678400000 exceeds this cluster's limit of 2592000000. Use a smaller value.
+                topics[b].config[retention.ms]: 2678400000 ms exceeds this cluster's limit of 2592000000 ms (30 days). Use a shorter retention.
                 topics[c].replicationFactor: 3 exceeds this cluster's limit of 2. Use a smaller value.
-                topics[c].config[retention.ms]: -1 exceeds this cluster's limit of 2592000000. Use a smaller value.
+                topics[c].config[retention.ms]: -1 (forever) exceeds this cluster's limit of 2592000000 ms (30 days). Use a shorter retention.
                 topics[f].cleanupPolicy: keeps all records forever, but this cluster limits retention to 2592000000 ms. Use CleanupPolicy.DELETE.""");
     }
 

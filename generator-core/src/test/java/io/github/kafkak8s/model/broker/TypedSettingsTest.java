@@ -159,22 +159,25 @@ class TypedSettingsTest {
     void mistakesThrowWithValueAndRule() {
         refused(
                 c -> c.logRetention(Duration.ofNanos(1_500_000)),
-                "config.logRetention: PT0.0015S is not a whole number of milliseconds, the unit of log.retention.ms");
+                "config.logRetention: 1500000 nanoseconds is not a whole number of milliseconds, the unit"
+                        + " of log.retention.ms");
         refused(
                 c -> c.leaderImbalanceCheckInterval(Duration.ofMillis(1500)),
-                "config.leaderImbalanceCheckInterval: PT1.5S is not a whole number of seconds, the unit of"
-                        + " leader.imbalance.check.interval.seconds");
+                "config.leaderImbalanceCheckInterval: 1500 milliseconds is not a whole number of seconds,"
+                        + " the unit of leader.imbalance.check.interval.seconds");
         refused(
                 c -> c.offsetsRetention(Duration.ofSeconds(90)),
-                "config.offsetsRetention: PT1M30S is not a whole number of minutes, the unit of offsets.retention.minutes");
+                "config.offsetsRetention: 90 seconds is not a whole number of minutes, the unit of"
+                        + " offsets.retention.minutes");
         refused(
                 c -> c.offsetsRetention(Duration.ofSeconds(30)),
-                "config.offsetsRetention: PT30S is less than PT1M, the minimum for offsets.retention.minutes");
+                "config.offsetsRetention: 30 seconds is less than 1 minute, the minimum for"
+                        + " offsets.retention.minutes");
         refused(
                 c -> c.transactionMaxTimeout(Duration.ofDays(25)),
-                "config.transactionMaxTimeout: PT600H is more than 2147483647 milliseconds, the maximum for"
-                        + " transaction.max.timeout.ms");
-        refused(c -> c.logRoll(Duration.ofDays(36_501)), "config.logRoll: PT876024H is more than 100 years");
+                "config.transactionMaxTimeout: 25 days is more than 2147483647 milliseconds, the maximum"
+                        + " for transaction.max.timeout.ms");
+        refused(c -> c.logRoll(Duration.ofDays(36_501)), "config.logRoll: 36501 days is more than 100 years");
         refused(
                 c -> c.logSegmentBytes(Size.gibibytes(2)),
                 "config.logSegmentBytes: 2Gi is more than 2147483647 bytes, the maximum for this setting; use at most 2047Mi");
