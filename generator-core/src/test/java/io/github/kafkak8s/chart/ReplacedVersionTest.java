@@ -34,7 +34,7 @@ class ReplacedVersionTest {
     @Test
     void theNotesNameBothVersionsAndHowToKeepTheOld() throws IOException {
         assertThat(notes("{}"))
-                .contains("Kafka " + CLUSTER.version() + " is being installed")
+                .contains("This upgrade of release kafka in namespace kafka uses Kafka " + CLUSTER.version() + ".")
                 .contains(
                         "It replaces Kafka 4.1.1, and restarts all Kafka pods one after another. To keep 4.1.1, add --set"
                                 + " image.tag=4.1.1 to the upgrade.");
@@ -58,7 +58,7 @@ class ReplacedVersionTest {
         KafkaCluster pinned = RUNNING.brokers(RUNNING.brokers().image(Image.of("apache/kafka:4.1.1@" + digest)));
 
         assertThat(notes(BASE, pinned, "{image: {digest: '" + digest + "'}}"))
-                .contains("Kafka 4.1.1 is being installed")
+                .contains("uses Kafka 4.1.1.")
                 .contains("To upgrade to Kafka " + CLUSTER.version() + ", also change image.digest.")
                 .doesNotContain("It replaces")
                 .doesNotContain("kafka-features.sh");
@@ -78,9 +78,7 @@ class ReplacedVersionTest {
     void aReleaseCanKeepItsKafkaAndItsLabelSaysSo() throws IOException {
         List<Map<String, Object>> objects = upgrade(BASE, RUNNING, "{image: {tag: 4.1.1}}");
 
-        assertThat(notes("{image: {tag: 4.1.1}}"))
-                .contains("Kafka 4.1.1 is being installed")
-                .doesNotContain("It replaces");
+        assertThat(notes("{image: {tag: 4.1.1}}")).contains("uses Kafka 4.1.1.").doesNotContain("It replaces");
         assertThat(objects)
                 .filteredOn(object -> object.get("kind").equals("StatefulSet"))
                 .singleElement()

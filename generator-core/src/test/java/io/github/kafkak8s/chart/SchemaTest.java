@@ -58,7 +58,7 @@ class SchemaTest {
                 "storage: {className: Fast_Disk} -> '/storage/className'",
                 "storage: {storageClass: fast} -> value must be 'renamed to storage.className'",
                 "controller: {storage: {storageClassName: fast}} -> 'renamed to controller.storage.className'",
-                "controller: {replicaCount: 5} -> value must be 'left out: this is fixed in the chart (see its README.md). Change the",
+                "controller: {replicaCount: 5} -> value must be 'removed, because it is fixed in this chart (see its README.md). Change the",
                 "global: {storageClass: Fast_Disk} -> '/global/storageClass'",
                 "controller: {resources: {limits: {memory: 1Gb}}} -> '/controller/resources/limits/memory'",
                 "config: {log.retention.ms: 1.5} -> '/config/log.retention.ms'",
@@ -71,19 +71,19 @@ class SchemaTest {
                 "config: {node.id: \"1\"} -> 'node.id'",
                 "config: {retention.ms: \"1\"} -> 'retention.ms'",
                 "config: {zookeeper.connect: \"zk:2181\"} -> 'zookeeper.connect'",
-                "config: {ssl.keystore.location: /x} -> must be 'left out: it has no effect, because no listener uses TLS or"
+                "config: {ssl.keystore.location: /x} -> must be 'removed, because no listener uses TLS or"
                         + " authentication'",
                 "config: {super.users: \"two\\nlines\"} -> '/config/super.users'",
                 "config: {super.users: \"a\\\\z\"} -> '/config/super.users'",
-                "env: {DB_PASSWORD: x} -> value must be 'stored in a Kubernetes Secret, because it looks like a secret. Use envFromSecrets'",
+                "env: {DB_PASSWORD: x} -> value must be 'moved to a Secret, because it looks like a credential. Add that Secret to envFromSecrets'",
                 "env: {myToken: x} -> myToken",
                 "env: {KAFKA_HEAP_OPTS: x} -> KAFKA_HEAP_OPTS",
                 "env: {A-B: x} -> A-B",
                 "env: {A: 1} -> '/env/A'",
                 "env: [{name: A, value: b}] -> '/env': value must be 'a map such as {TZ: Etc/UTC}, not a list'",
                 "extraEnvVars: [{name: A, value: b}] -> must be 'renamed to env, which is a map such as {TZ: Etc/UTC}'",
-                "podLabels: {app.kubernetes.io/name: x} -> '/podLabels/app.kubernetes.io~1name': value must be 'left out: the chart sets it",
-                "commonLabels: {helm.sh/chart: x} -> '/commonLabels/helm.sh~1chart': value must be 'left out: the chart sets it",
+                "podLabels: {app.kubernetes.io/name: x} -> '/podLabels/app.kubernetes.io~1name': value must be 'removed, because the chart sets it",
+                "commonLabels: {helm.sh/chart: x} -> '/commonLabels/helm.sh~1chart': value must be 'removed, because the chart sets it",
                 "commonAnnotations: {helm.sh/hook: x} -> '/commonAnnotations/helm.sh~1hook'",
                 "serviceAccount: {annotations: {a: 1}} -> '/serviceAccount/annotations/a'",
                 "podLabels: {a: b c} -> '/podLabels/a'",
@@ -116,10 +116,10 @@ class SchemaTest {
                 "config: {log.retention.ms: 0} -> value must be 'a whole number from 1 to 9223372036854775807 or -1'",
                 "config: {compression.type: snapy} -> value must be 'one of uncompressed, zstd, lz4, snappy, gzip, producer'",
                 "acceptedChanges: [yes please] -> value must be 'the name of a refused change, such as storage:kafka-broker'",
-                "auth: {clientProtocol: sasl} -> value must be 'left out: this is fixed in the chart (see its README.md)."
+                "auth: {clientProtocol: sasl} -> value must be 'removed, because it is fixed in this chart (see its README.md)."
                         + " Change the Java description, and generate the chart again'",
                 "heapOpts: -Xmx4g -> value must be 'renamed to heap, which is a size such as 4Gi'",
-                "broker: {replicaCount: 5} -> value must be 'left out: broker values are at the top level. For example, use"
+                "broker: {replicaCount: 5} -> value must be 'removed, because broker values are at the top level. For example, use"
                         + " resources instead of broker.resources'",
                 "imagePullSecrets: [a, a] -> '/imagePullSecrets'",
                 "imagePullSecrets: [{secretName: a}] -> '/imagePullSecrets/0'",
@@ -139,9 +139,9 @@ class SchemaTest {
                 "listeners: {client: {peers: [{podSelector: {}, ipBlock: {cidr: 10.0.0.0/8}}]}} -> '/listeners/client/peers/0'",
                 "listeners: {client: {peers: [{ipBlock: {cidr: x}}]}} -> '/listeners/client/peers/0/ipBlock/cidr'",
                 "tolerations: [{effect: NoSchedule}] -> '/tolerations/0'",
-                "tolerations: [{key: a, operator: Exists, value: b}] -> '/tolerations/0/value': value must be 'left out: the operator Exists",
+                "tolerations: [{key: a, operator: Exists, value: b}] -> '/tolerations/0/value': value must be 'removed, because the operator Exists",
                 "tolerations: [{key: a, operator: Exists, effect: NoSchedule, tolerationSeconds: 1}] ->"
-                        + " '/tolerations/0/tolerationSeconds': value must be 'left out: it applies only to the effect NoExecute'",
+                        + " '/tolerations/0/tolerationSeconds': value must be 'removed, because it applies only to the effect NoExecute'",
                 "metrics: {enabled: \"false\"} -> '/metrics/enabled'",
                 "metrics: false -> /metrics"
             })

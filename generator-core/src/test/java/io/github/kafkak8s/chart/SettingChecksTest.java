@@ -19,7 +19,8 @@ class SettingChecksTest {
             delimiterString = " -> ",
             quoteCharacter = '`',
             value = {
-                "log.retention.hours: 72 -> config.log.retention.hours: has no effect, because log.retention.ms takes precedence.",
+                "log.retention.hours: 72 -> config.log.retention.hours: has no effect, because log.retention.ms takes precedence."
+                        + " Remove log.retention.hours, or set log.retention.ms to null.",
                 "log.retention.hours: 72, log.retention.ms: null -> ",
                 "num.partitions: null, auto.create.topics.enable: null -> ",
                 "controller.quorum.auto.join.enable: false -> ",
@@ -230,7 +231,7 @@ class SettingChecksTest {
                 "env: {JAVA_TOOL_OPTIONS: -Dx=y} -> ",
                 "env: {JAVA_TOOL_OPTIONS: '-javaagent:/a.jar=1'} -> env.JAVA_TOOL_OPTIONS: starts an agent",
                 "env: {JAVA_TOOL_OPTIONS: '-XX:+UseZGC'} -> env.JAVA_TOOL_OPTIONS: chooses a garbage collector",
-                "env: {A_TOKEN: x} -> stored in a Kubernetes Secret, because it looks like a secret. Use envFromSecrets",
+                "env: {A_TOKEN: x} -> moved to a Secret, because it looks like a credential. Add that Secret to envFromSecrets",
                 "env: {MY_OPTS: '-javaagent:/a.jar=1'} -> env.MY_OPTS: starts an agent",
                 "env: {MY_OPTS: -Djavax.net.ssl.trustStorePassword=x} -> env.MY_OPTS: looks like a secret",
                 "commonAnnotations: {argocd.argoproj.io/hook: Sync} -> would treat the object as a hook",

@@ -137,9 +137,8 @@ class UmbrellaTest {
                 .contains(
                         "shop-broker: the StatefulSet would be deleted, and no pod would use the data on its volume claims."
                                 + " All names would"
-                                + " begin with shop-kafka instead of shop. To keep the current names, add " + value
-                                + ": shop to the values (--set " + value
-                                + "=shop). To make this change anyway, add removed:shop-broker to " + values
+                                + " begin with shop-kafka instead of shop. To keep the current names, add --set "
+                                + value + "=shop. To make this change anyway, add removed:shop-broker to " + values
                                 + "acceptedChanges");
 
         Path file = folder.resolve("values.yaml");

@@ -3,10 +3,13 @@ package io.github.kafkak8s.chart;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
 import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetSpec;
@@ -80,13 +83,33 @@ class UpgradeGuardTest {
 
     @Test
     void theNotesSayWhosePodsRestart() throws IOException {
-        List<HasMetadata> running = running(PAYMENTS, UnaryOperator.identity());
+        List<HasMetadata> running = installed();
 
         assertThat(to(PAYMENTS, Map.of()).restarts(running)).isEmpty();
+        assertThat(to(PAYMENTS, Map.of("env", Map.of("TZ", "UTC"))).restarts(running))
+                .isEqualTo("payments-broker");
+        assertThat(to(PAYMENTS, Map.of("podLabels", Map.of("team", "a"))).restarts(running))
+                .isEqualTo("payments-broker, payments-controller");
         assertThat(to(PAYMENTS, Map.of("resources.limits.memory", "9Gi")).restarts(running))
                 .isEqualTo("payments-broker");
         assertThat(to(PAYMENTS, Map.of("logLevel", "WARN")).restarts(running))
                 .isEqualTo("payments-broker, payments-controller");
+    }
+
+    @Test
+    void whatKubernetesAddsOrRewritesRestartsNoPod() throws IOException {
+        List<HasMetadata> running = installed();
+        PodTemplateSpec pod = spec(running, "payments-broker").getTemplate();
+        pod.getMetadata().getAnnotations().put("kubectl.kubernetes.io/restartedAt", "2026-01-01T00:00:00Z");
+        pod.getSpec().setDnsPolicy("ClusterFirst");
+        Container kafka = pod.getSpec().getContainers().get(0);
+        kafka.getEnv().add(0, new EnvVar("INJECTED", "x", null));
+        kafka.getResources().getRequests().put("cpu", new Quantity("500m"));
+
+        assertThat(to(PAYMENTS, Map.of("resources.requests.cpu", "0.5")).restarts(running))
+                .isEmpty();
+        assertThat(to(PAYMENTS, Map.of("resources.requests.cpu", "0.6")).restarts(running))
+                .isEqualTo("payments-broker");
     }
 
     /** Values of an upgrade stay for the next one. */
@@ -333,7 +356,7 @@ class UpgradeGuardTest {
                 .containsExactly(harm(
                         "clients",
                         "orders-broker",
-                        "port client would immediately be closed to clients in other namespaces. To keep their access,"
+                        "listener client would immediately be closed to clients in other namespaces. To keep their access,"
                                 + " add --set-json 'listeners.client.peers=[]'",
                         ":client"));
         assertThat(from(
@@ -363,7 +386,7 @@ class UpgradeGuardTest {
         assertThat(to(ORDERS, Map.of()).problems(running))
                 .hasSize(2)
                 .anyMatch(problem ->
-                        problem.contains("port client would immediately be closed to clients in other namespaces"))
+                        problem.contains("listener client would immediately be closed to clients in other namespaces"))
                 .anyMatch(problem -> problem.contains("To keep their access, add --set networkPolicy.enabled=false."));
     }
 
@@ -419,12 +442,19 @@ class UpgradeGuardTest {
     void whatKubernetesRefusesHasItsRemedy() throws IOException {
         assertThat(upgrade(ORDERS, Map.of("storage.size", "300Gi", "storage.className", "", "replicaCount", 3L)))
                 .hasSize(2)
-                .contains(immutable(
-                                "orders-broker",
-                                "the StorageClass of claim template data or the size of claim template data")
-                        + ". Only new volume claims use the new StorageClass."
-                        + " Existing volume claims keep their size until you expand them");
+                .contains(
+                        "orders-broker: Kubernetes does not update the StorageClass of claim template data or the size of"
+                                + " claim template data from 250Gi to 300Gi. Keep the size at 250Gi. To make the change anyway, delete the"
+                                + " StatefulSet but not its pods with this command, then upgrade again:"
+                                + " \"kubectl delete statefulset orders-broker -n kafka --cascade=orphan\""
+                                + ". Only new volume claims use the new StorageClass."
+                                + " Existing volume claims keep their size until you expand them");
         assertThat(upgrade(ORDERS, Map.of("storage.size", "256000Mi"))).isEmpty();
+        assertThat(upgrade(ORDERS, Map.of("storage.size", "200Gi")))
+                .singleElement()
+                .asString()
+                .contains("from 250Gi to 200Gi. Keep the size at 250Gi.")
+                .endsWith(". Existing volume claims cannot shrink");
     }
 
     /** Helm deletes it, although the pods that run have their addresses from it. */
@@ -445,13 +475,12 @@ class UpgradeGuardTest {
 
         assertThat(from("named", running -> running.name("before")))
                 .hasSize(2)
-                .contains(
-                        "kafka: Kubernetes does not update the selector. Delete the StatefulSet"
-                                + " but not its pods with this command, then upgrade again: \"kubectl delete statefulset kafka -n kafka --cascade=orphan"
-                                + " && kubectl label pods -n kafka -l " + labels.formatted("broker", "before", ",")
-                                + " --overwrite "
-                                + labels.formatted("broker", "named", " ")
-                                + "\". Or, to keep the cluster's name, add fullnameOverride: before to the values (--set fullnameOverride=before)");
+                .contains("kafka: Kubernetes does not update the selector. Delete the StatefulSet"
+                        + " but not its pods with this command, then upgrade again: \"kubectl delete statefulset kafka -n kafka --cascade=orphan"
+                        + " && kubectl label pods -n kafka -l " + labels.formatted("broker", "before", ",")
+                        + " --overwrite "
+                        + labels.formatted("broker", "named", " ")
+                        + "\". Or, to keep the cluster's name, add --set fullnameOverride=before");
     }
 
     /** The API server returns what is no whole number of bytes in thousandths. */
@@ -477,7 +506,7 @@ class UpgradeGuardTest {
     void otherNamesComeWithTheValueThatKeepsThem() throws IOException {
         String names = "the StatefulSet would be deleted, and no pod would use the data on its volume claims."
                 + " All names would begin with payments"
-                + " instead of before. To keep the current names, add fullnameOverride: before to the values (--set fullnameOverride=before)";
+                + " instead of before. To keep the current names, add --set fullnameOverride=before";
 
         assertThat(from(PAYMENTS, running -> running.name("before")))
                 .containsExactly(harm("removed", "before-broker", names), harm("removed", "before-controller", names));
@@ -582,6 +611,15 @@ class UpgradeGuardTest {
 
     private static List<HasMetadata> running(String base, UnaryOperator<KafkaCluster> before) {
         return ClusterResources.of(before.apply(ChartBases.all().get(base))).objects();
+    }
+
+    /** With the label that pods have if Helm has installed them. */
+    private static List<HasMetadata> installed() {
+        List<HasMetadata> running = running(PAYMENTS, UnaryOperator.identity());
+        for (String name : List.of("payments-broker", "payments-controller")) {
+            spec(running, name).getTemplate().getMetadata().getLabels().put("app.kubernetes.io/managed-by", "Helm");
+        }
+        return running;
     }
 
     private Upgrade to(String base, Map<String, Object> values) throws IOException {

@@ -5,7 +5,7 @@
 [% endfor %]
 
 # Changes that the chart refuses, but that you want to make anyway. Copy their names from the error message of
-# helm upgrade, for example fewer-brokers:[= layout.brokers().name() =]:2. Remove them after the upgrade.
+# helm upgrade, for example storage:[= layout.brokers().name() =]. Remove them after the upgrade.
 acceptedChanges: []
 
 # Set by kafka-k8s, so that helm upgrade --reuse-values works with later versions of the chart. Do not change it.

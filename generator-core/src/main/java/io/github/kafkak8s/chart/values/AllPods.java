@@ -86,7 +86,7 @@ final class AllPods {
                 .doc("Annotations of all objects except pods.")
                 .schema(Schemas.annotations(
                         MetadataRules.OWN_ANNOTATIONS,
-                        "left out: the chart sets this annotation, or it applies only to specific objects",
+                        "removed, because the chart sets this annotation, or it applies only to specific objects",
                         Entries.ofServiceAccounts(layout, ALL).ofSome()))
                 .entries(
                         cluster.metadata().annotations(),
@@ -113,7 +113,7 @@ final class AllPods {
                         "Annotations of the brokers' ServiceAccount, for example to assign a cloud role for remote storage.")
                 .schema(Schemas.annotations(
                         MetadataRules.OWN_ANNOTATIONS,
-                        "left out: this annotation applies only to other objects",
+                        "removed, because this annotation applies only to other objects",
                         annotations.ofSome()))
                 .entries(annotations.ofAll(), annotations::replaced);
     }

@@ -75,11 +75,14 @@ final class BrokerValues {
 
     void shutdown() {
         long waits = StopDelay.ofBrokers(cluster).toSeconds();
+        long least = waits + KnownValues.LEAST_SHUTDOWN;
         rows.at("terminationGracePeriodSeconds", "time for a clean shutdown")
                 .doc("Time in seconds for a broker to stop. The broker waits up to " + waits
                         + " seconds for other replicas to be in sync, then shuts down. If Kubernetes kills the broker before"
-                        + " it has finished, the next start takes longer, because the broker must recover its logs.")
-                .schema(Schemas.integer(waits + KnownValues.LEAST_SHUTDOWN, 604_800 + waits))
+                        + " it has finished, the next start takes longer, because the broker must recover its logs."
+                        + " If you change this value to less than " + least + ", the chart adds " + waits
+                        + " seconds for the wait, and uses at least " + least + ".")
+                .schema(Schemas.integer(least, 604_800 + waits))
                 .probes(waits + 301, waits + 45)
                 .integer(
                         pods.timing().shutdownGrace().toSeconds() + waits,
@@ -128,7 +131,7 @@ final class BrokerValues {
                         "pattern",
                         Secrets.HARMLESS,
                         "description",
-                        "stored in a Kubernetes Secret, because it looks like a secret. Use envFromSecrets"),
+                        "moved to a Secret, because it looks like a credential. Add that Secret to envFromSecrets"),
                 variables);
         for (String settings : SettableKeys.variables(cluster.version())) {
             Schemas.without(

@@ -4,6 +4,7 @@ import io.github.kafkak8s.chart.template.Type;
 import io.github.kafkak8s.chart.values.schema.ConfigSchema;
 import io.github.kafkak8s.chart.values.schema.Schemas;
 import io.github.kafkak8s.chart.values.trees.Topics;
+import io.github.kafkak8s.check.provisioning.TopicRules;
 import io.github.kafkak8s.config.EffectiveConfig;
 import io.github.kafkak8s.config.LoggingConfig;
 import io.github.kafkak8s.config.PropertiesText;
@@ -74,13 +75,17 @@ final class ClusterValues {
     }
 
     void topics() {
+        boolean hasShares = TopicFiles.leastDisk(Layout.of(cluster)).isPresent();
         rows.at("topics", "topics")
                 .doc("Topics that a Job creates and updates. Each entry has a name, and can have partitions,"
                         + " replicationFactor"
-                        + (TopicFiles.leastDisk(Layout.of(cluster)).isPresent()
-                                ? ", diskShare (the percentage of each disk that the topic may use)"
+                        + (hasShares ? ", diskShare" : "")
+                        + " and config (topic settings)."
+                        + (hasShares
+                                ? " diskShare is the percentage of each disk that the topic may use. It can be at most "
+                                        + TopicRules.MOST_SHARE + ", and requires partitions."
                                 : "")
-                        + " and config (topic settings). To delete a topic, set its field deleted to true. The Job does not"
+                        + " To delete a topic, set its field deleted to true. The Job does not"
                         + " change topics that are not listed.")
                 .schema(Topics.schema(cluster))
                 .probes(Topics.probes(cluster).toArray())
@@ -91,7 +96,7 @@ final class ClusterValues {
 
     void rebalancing() {
         rows.at("rebalancing", "rebalancing")
-                .doc("Enables a Job that moves replicas when you add or remove brokers. The value limits the bytes per"
+                .doc("Enables a Job that spreads replicas evenly over the brokers. The value limits the bytes per"
                         + " second that each broker sends or receives for this, for example 50Mi. Leave empty to keep replicas"
                         + " where they are.")
                 .schema(Schemas.OPTIONAL_BYTES)

@@ -141,7 +141,7 @@ public record ImageValues(
         return new ImageValues(
                 ChartValues.section(kind) + "image",
                 "the same directories and scripts as the default image, and use the same user",
-                "Image tag, which must name a version and cannot be latest. "
+                "Image tag. The chart refuses the tag latest. "
                         + (podSet.isKafka()
                                 ? "To stay on an older Kafka "
                                         + podSet.cluster().version().major()

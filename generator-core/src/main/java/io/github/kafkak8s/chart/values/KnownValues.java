@@ -91,12 +91,7 @@ public final class KnownValues {
             if (value.path().equals(GRACE)) {
                 Map<String, Object> schema = new LinkedHashMap<>(value.schema());
                 Object least = schema.put("minimum", 1);
-                ValuesSchema.put(
-                        root,
-                        GRACE,
-                        schema,
-                        value.doc() + " Values below " + least
-                                + " are deprecated. As in older charts, they set only the time for the shutdown, without the wait.");
+                ValuesSchema.put(root, GRACE, schema, value.doc() + " Values below " + least + " are deprecated.");
             }
         }
     }

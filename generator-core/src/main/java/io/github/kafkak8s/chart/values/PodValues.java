@@ -103,7 +103,7 @@ final class PodValues {
             rows.at("storage.size", "size of the claims")
                     .doc("Size of new PersistentVolumeClaims.")
                     .immutable(
-                            "To use a larger size anyway, expand the existing claims, delete the StatefulSet with"
+                            "To use a larger size, expand the existing claims, delete the StatefulSet with"
                                     + " --cascade=orphan, and then upgrade. If Argo CD does the upgrade, turn off pruning for that sync, or it can delete the pods.")
                     .schema(Schemas.orStandard(size, hasUnit ? Schemas.SIZE : Schemas.BYTES))
                     .probes(offset(70) + "Gi", offset(900) + "G")

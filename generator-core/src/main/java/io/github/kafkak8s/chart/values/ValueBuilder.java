@@ -45,7 +45,7 @@ final class ValueBuilder {
      */
     ValueBuilder immutable(String instead) {
         this.immutable = true;
-        return doc(doc + " Cannot be changed after the installation." + (instead.isEmpty() ? "" : " " + instead));
+        return doc(doc + " An upgrade alone cannot change this value." + (instead.isEmpty() ? "" : " " + instead));
     }
 
     ValueBuilder schema(Map<String, Object> schema) {

@@ -26,8 +26,11 @@ public final class ValuesSchema {
         properties.put(
                 "enabled",
                 Schemas.ordered(
-                        "type", "boolean",
-                        "description", "Only for use in an umbrella chart. Set to false to leave this chart out."));
+                        "type",
+                        "boolean",
+                        "description",
+                        "Only for use in an umbrella chart. Set to false to leave this chart out."
+                                + " This works only if the dependency in the umbrella's Chart.yaml has condition: <subchart>.enabled."));
         // No value of a description: it lets an upgrade pass, and changes nothing that is rendered.
         properties.put(FrameValues.ACCEPTED_CHANGES, Schemas.orNull(withReasons(Schemas.acceptedChanges())));
         properties.put(

@@ -22,7 +22,7 @@
 {{- end }}
 {{- range $pair := list[% for pair in beaten %] (list "[= pair[0] =]" "[= pair[1] =]")[% endfor %] }}
 {{- if and (hasKey $own (first $pair)) (hasKey $all (last $pair)) }}
-{{ $path }}.{{ first $pair }}: has no effect, because {{ last $pair }} takes precedence. Use {{ last $pair }} instead, or set it to null
+{{ $path }}.{{ first $pair }}: has no effect, because {{ last $pair }} takes precedence. Remove {{ first $pair }}, or set {{ last $pair }} to null
 {{- end }}
 {{- end }}
 {{- range $key, $most := dict[% for key, most in fractions.items() %] "[= key =]" "[= most =]"[% endfor %] }}

@@ -61,7 +61,7 @@ public final class ConfigSchema {
                 Schemas.never(
                         layout.hasCertificates()
                                 ? "set in the Java description"
-                                : "left out: it has no effect, because no listener uses TLS or authentication"));
+                                : "removed, because no listener uses TLS or authentication"));
         properties.replaceAll((key, schema) -> Schemas.orNull(schema));
         Map<String, Object> schema = Schemas.closed(properties);
         schema.put("patternProperties", prefixed);

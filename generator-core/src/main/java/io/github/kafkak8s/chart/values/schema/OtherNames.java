@@ -30,9 +30,9 @@ public final class OtherNames {
             Map.entry("topologySpreadConstraints", "topologySpread, which is true or false")));
 
     private static final String FIXED =
-            "left out: this is fixed in the chart (see its README.md). Change the Java description, and generate the chart again";
+            "removed, because it is fixed in this chart (see its README.md). Change the Java description, and generate the chart again";
     private static final String ON_OPENSHIFT =
-            "left out: the security context is fixed in the chart. On OpenShift, set openshift to true";
+            "removed, because the security context is fixed in the chart. On OpenShift, set openshift to true";
     private static final List<String> WITHOUT_VALUE = List.of(
             "auth",
             "broker",
@@ -62,7 +62,7 @@ public final class OtherNames {
         boolean isForOpenShift = find(root, "openshift") != null;
         for (String other : WITHOUT_VALUE) {
             String reason = other.equals("broker")
-                    ? "left out: broker values are at the top level. For example, use resources instead of broker.resources"
+                    ? "removed, because broker values are at the top level. For example, use resources instead of broker.resources"
                     : isForOpenShift && other.endsWith("SecurityContext") ? ON_OPENSHIFT : FIXED;
             refuse(root, other, Schemas.never(reason));
         }

@@ -40,9 +40,9 @@ public final class Schemas {
     public static final Map<String, Object> TEXT = ordered("type", "string");
 
     /** Why a key is refused, after Helm's "value must be". */
-    public static final String SET_BY_CHART = "left out: the chart sets it";
+    public static final String SET_BY_CHART = "removed, because the chart sets it";
 
-    private static final String DESCRIBED = "left out: it is set in the Java description";
+    private static final String DESCRIBED = "removed, because it is set in the Java description";
 
     private static final String LABEL_VALUE = "^(" + Grammar.LABEL_NAME + ")?$";
     private static final String LABEL_KEY = "(" + Grammar.SUBDOMAIN + "/)?" + Grammar.LABEL_NAME;
@@ -132,7 +132,7 @@ public final class Schemas {
     public static Map<String, Object> anyAnnotations() {
         return without(
                 MetadataRules.HOOKS,
-                "left out: Helm or Argo CD would treat the object as a hook, and delete it",
+                "removed, because Helm or Argo CD would treat the object as a hook, and delete it",
                 texts("^" + LABEL_KEY + "$", TEXT));
     }
 

@@ -34,7 +34,7 @@ public final class Tolerations {
         // As Kubernetes demands: Equal, the default, has a value, which may be empty; only NoExecute has a time.
         Map<String, Object> value = Schemas.ordered(
                 "if", is("operator", "Exists"),
-                "then", without("value", "left out: the operator Exists matches any value"),
+                "then", without("value", "removed, because the operator Exists matches any value"),
                 "else", Schemas.ordered("required", List.of("key")));
         Map<String, Object> withEffect = Schemas.ordered("tolerationSeconds", List.of("effect"));
         toleration.put(
@@ -71,7 +71,7 @@ public final class Tolerations {
     private static Map<String, Object> withoutTime(String effect) {
         return Schemas.ordered(
                 "if", is("effect", effect),
-                "then", without("tolerationSeconds", "left out: it applies only to the effect NoExecute"));
+                "then", without("tolerationSeconds", "removed, because it applies only to the effect NoExecute"));
     }
 
     private static Map<String, Object> is(String field, String word) {
