@@ -256,6 +256,20 @@ class FittingMessagesTest {
         assertThat(problems(cluster)).isEqualTo(message);
     }
 
+    @Test
+    void certificatesWithOnlyPlaintextListenersGetAWarning() {
+        KafkaCluster secured = KafkaCluster.named("shop").security(s -> s.certificates(Certificates.issuedBy("ca")));
+        Listener plaintext = Listener.plaintext("client", 9092);
+
+        assertThat(Check.advice(secured.listeners(plaintext)))
+                .singleElement()
+                .hasToString(
+                        "listeners: all use plaintext, although the cluster has certificates. Their clients are User:ANONYMOUS,"
+                                + " and have no access until you create ACLs for that user. Replace Listener.plaintext with Listener.scram.");
+        assertThat(Check.advice(secured.listeners(plaintext, Listener.scram("secure", 9094))))
+                .isEmpty();
+    }
+
     private static void warned(KafkaCluster cluster, String message) {
         assertThat(problems(cluster)).isEmpty();
         assertThat(Check.advice(cluster)).singleElement().hasToString(message);

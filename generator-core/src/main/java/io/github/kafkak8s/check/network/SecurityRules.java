@@ -7,6 +7,7 @@ import io.github.kafkak8s.layout.TlsSecret;
 import io.github.kafkak8s.model.listener.Certificates;
 import io.github.kafkak8s.model.listener.Listener;
 import io.github.kafkak8s.model.listener.Security;
+import io.github.kafkak8s.model.listener.SecurityProtocol;
 import io.github.kafkak8s.records.Spelling;
 import java.util.List;
 import java.util.Optional;
@@ -39,6 +40,15 @@ public final class SecurityRules {
                 layout.isZooKeeperEncrypted() && !layout.hasCertificates(),
                 "coordination.mutualTls",
                 "needs certificates. Add security(s -> s.certificates(Certificates.issuedBy(\"kafka-ca\"))), or remove it.");
+        problems.at("listeners")
+                .adviseIf(
+                        layout.hasAcls()
+                                && security.step().isEmpty()
+                                && !security.superUsers().contains("ANONYMOUS")
+                                && layout.clientListeners().stream()
+                                        .allMatch(listener -> listener.protocol() == SecurityProtocol.PLAINTEXT),
+                        "all use plaintext, although the cluster has certificates. Their clients are User:ANONYMOUS, and have no access"
+                                + " until you create ACLs for that user. Replace Listener.plaintext with Listener.scram.");
         if (layout.hasAcls()) {
             acls(layout, problems, security);
         } else {
