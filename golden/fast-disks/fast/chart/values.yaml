@@ -15,9 +15,9 @@ replicaCount: 5
 # leavingBrokers back to 0.
 leavingBrokers: 0
 
-# Enables a Job that moves replicas when you add or remove brokers. The value limits the bytes per
-# second that each broker sends or receives for this, for example 50Mi. Leave empty to keep replicas
-# where they are.
+# Enables a Job that spreads replicas evenly over the brokers. The value limits the bytes per second
+# that each broker sends or receives for this, for example 50Mi. Leave empty to keep replicas where
+# they are.
 rebalancing: ""
 
 # Image of Kafka.
@@ -27,8 +27,8 @@ image:
   # Image repository. The image must contain the same directories and scripts as the default image,
   # and use the same user. If the repository begins with a host, the registry value is ignored.
   repository: apache/kafka
-  # Image tag, which must name a version and cannot be latest. To stay on an older Kafka 3.x version,
-  # set the tag to that version. For a newer Kafka, use a newer chart.
+  # Image tag. The chart refuses the tag latest. To stay on an older Kafka 3.x version, set the tag to
+  # that version. For a newer Kafka, use a newer chart.
   tag: 3.9.1
   # Image digest. If you set it, the tag is ignored.
   digest: ""
@@ -50,9 +50,9 @@ config:
 logLevel: INFO
 
 # Topics that a Job creates and updates. Each entry has a name, and can have partitions,
-# replicationFactor, diskShare (the percentage of each disk that the topic may use) and config (topic
-# settings). To delete a topic, set its field deleted to true. The Job does not change topics that are
-# not listed.
+# replicationFactor, diskShare and config (topic settings). diskShare is the percentage of each disk
+# that the topic may use. It can be at most 90, and requires partitions. To delete a topic, set its
+# field deleted to true. The Job does not change topics that are not listed.
 topics: []
 
 # CPU and memory of each broker.
@@ -96,7 +96,8 @@ tolerations: []
 
 # Time in seconds for a broker to stop. The broker waits up to 180 seconds for other replicas to be in
 # sync, then shuts down. If Kubernetes kills the broker before it has finished, the next start takes
-# longer, because the broker must recover its logs.
+# longer, because the broker must recover its logs. If you change this value to less than 210, the
+# chart adds 180 seconds for the wait, and uses at least 210.
 terminationGracePeriodSeconds: 300
 
 # Additional environment variables of the brokers, such as TZ: Etc/UTC. For secrets, use
@@ -188,8 +189,8 @@ zookeeper:
     # Image repository. The image must contain the same directories and scripts as the default image,
     # and use the same user. If the repository begins with a host, the registry value is ignored.
     repository: library/zookeeper
-    # Image tag, which must name a version and cannot be latest. Use it only for another build of the
-    # same version. For a different version, generate a new chart.
+    # Image tag. The chart refuses the tag latest. Use it only for another build of the same version.
+    # For a different version, generate a new chart.
     tag: 3.9.5
     # Image digest. If you set it, the tag is ignored.
     digest: ""
@@ -212,11 +213,11 @@ zookeeper:
       cpu: ""
   # PersistentVolumeClaims of the ZooKeeper servers.
   storage:
-    # StorageClass of new PersistentVolumeClaims. Leave empty for the default class. Cannot be changed
-    # after the installation.
+    # StorageClass of new PersistentVolumeClaims. Leave empty for the default class. An upgrade alone
+    # cannot change this value.
     className: ""
-    # Size of new PersistentVolumeClaims. Cannot be changed after the installation. To use a larger
-    # size anyway, expand the existing claims, delete the StatefulSet with --cascade=orphan, and then
+    # Size of new PersistentVolumeClaims. An upgrade alone cannot change this value. To use a larger
+    # size, expand the existing claims, delete the StatefulSet with --cascade=orphan, and then
     # upgrade. If Argo CD does the upgrade, turn off pruning for that sync, or it can delete the pods.
     size: 10Gi
   # Affinity of zookeeper pods, as in a pod spec. If you set nodeAffinity, podAffinity or
@@ -238,18 +239,18 @@ global:
   # Existing Secrets with registry credentials, in addition to imagePullSecrets. Each entry is a name,
   # or a map such as {name: registry}.
   imagePullSecrets: []
-  # StorageClass of all new PersistentVolumeClaims. Overrides storage.className. Cannot be changed
-  # after the installation.
+  # StorageClass of all new PersistentVolumeClaims. Overrides storage.className. An upgrade alone
+  # cannot change this value.
   storageClass: ""
-  # StorageClass of new PersistentVolumeClaims for which no other class is set. Cannot be changed
-  # after the installation.
+  # StorageClass of new PersistentVolumeClaims for which no other class is set. An upgrade alone
+  # cannot change this value.
   defaultStorageClass: ""
 
 # Additional Kubernetes objects, such as a PodMonitor. The chart renders them unchanged.
 extraObjects: []
 
 # Changes that the chart refuses, but that you want to make anyway. Copy their names from the error message of
-# helm upgrade, for example fewer-brokers:fast-broker:2. Remove them after the upgrade.
+# helm upgrade, for example storage:fast-broker. Remove them after the upgrade.
 acceptedChanges: []
 
 # Set by kafka-k8s, so that helm upgrade --reuse-values works with later versions of the chart. Do not change it.

@@ -15,9 +15,9 @@ replicaCount: 3
 # leavingBrokers back to 0.
 leavingBrokers: 0
 
-# Enables a Job that moves replicas when you add or remove brokers. The value limits the bytes per
-# second that each broker sends or receives for this, for example 50Mi. Leave empty to keep replicas
-# where they are.
+# Enables a Job that spreads replicas evenly over the brokers. The value limits the bytes per second
+# that each broker sends or receives for this, for example 50Mi. Leave empty to keep replicas where
+# they are.
 rebalancing: ""
 
 # Image of Kafka.
@@ -27,8 +27,8 @@ image:
   # Image repository. The image must contain the same directories and scripts as the default image,
   # and use the same user. If the repository begins with a host, the registry value is ignored.
   repository: apache/kafka
-  # Image tag, which must name a version and cannot be latest. To stay on an older Kafka 4.x version,
-  # set the tag to that version. For a newer Kafka, use a newer chart.
+  # Image tag. The chart refuses the tag latest. To stay on an older Kafka 4.x version, set the tag to
+  # that version. For a newer Kafka, use a newer chart.
   tag: 4.3.1
   # Image digest. If you set it, the tag is ignored.
   digest: ""
@@ -52,9 +52,9 @@ logLevel: INFO
 logFormat: TEXT
 
 # Topics that a Job creates and updates. Each entry has a name, and can have partitions,
-# replicationFactor, diskShare (the percentage of each disk that the topic may use) and config (topic
-# settings). To delete a topic, set its field deleted to true. The Job does not change topics that are
-# not listed.
+# replicationFactor, diskShare and config (topic settings). diskShare is the percentage of each disk
+# that the topic may use. It can be at most 90, and requires partitions. To delete a topic, set its
+# field deleted to true. The Job does not change topics that are not listed.
 topics: []
 
 # CPU and memory of each broker.
@@ -81,12 +81,12 @@ heap: ""
 # PersistentVolumeClaims of the brokers. They are kept when you delete pods, scale down or uninstall
 # the release.
 storage:
-  # StorageClass of new PersistentVolumeClaims. Leave empty for the default class. Cannot be changed
-  # after the installation.
+  # StorageClass of new PersistentVolumeClaims. Leave empty for the default class. An upgrade alone
+  # cannot change this value.
   className: ""
-  # Size of new PersistentVolumeClaims. Cannot be changed after the installation. To use a larger size
-  # anyway, expand the existing claims, delete the StatefulSet with --cascade=orphan, and then
-  # upgrade. If Argo CD does the upgrade, turn off pruning for that sync, or it can delete the pods.
+  # Size of new PersistentVolumeClaims. An upgrade alone cannot change this value. To use a larger
+  # size, expand the existing claims, delete the StatefulSet with --cascade=orphan, and then upgrade.
+  # If Argo CD does the upgrade, turn off pruning for that sync, or it can delete the pods.
   size: 100Gi
 
 # Whether to spread brokers evenly over zones, if the nodes have zone labels.
@@ -111,7 +111,8 @@ tolerations:
 
 # Time in seconds for a broker to stop. The broker waits up to 180 seconds for other replicas to be in
 # sync, then shuts down. If Kubernetes kills the broker before it has finished, the next start takes
-# longer, because the broker must recover its logs.
+# longer, because the broker must recover its logs. If you change this value to less than 210, the
+# chart adds 180 seconds for the wait, and uses at least 210.
 terminationGracePeriodSeconds: 300
 
 # Additional environment variables of the brokers, such as TZ: Etc/UTC. For secrets, use
@@ -217,11 +218,11 @@ controller:
       cpu: ""
   # PersistentVolumeClaims of the controllers.
   storage:
-    # StorageClass of new PersistentVolumeClaims. Leave empty for the default class. Cannot be changed
-    # after the installation.
+    # StorageClass of new PersistentVolumeClaims. Leave empty for the default class. An upgrade alone
+    # cannot change this value.
     className: ""
-    # Size of new PersistentVolumeClaims. Cannot be changed after the installation. To use a larger
-    # size anyway, expand the existing claims, delete the StatefulSet with --cascade=orphan, and then
+    # Size of new PersistentVolumeClaims. An upgrade alone cannot change this value. To use a larger
+    # size, expand the existing claims, delete the StatefulSet with --cascade=orphan, and then
     # upgrade. If Argo CD does the upgrade, turn off pruning for that sync, or it can delete the pods.
     size: 10Gi
   # Affinity of controller pods, as in a pod spec. If you set nodeAffinity, podAffinity or
@@ -243,18 +244,18 @@ global:
   # Existing Secrets with registry credentials, in addition to imagePullSecrets. Each entry is a name,
   # or a map such as {name: registry}.
   imagePullSecrets: []
-  # StorageClass of all new PersistentVolumeClaims. Overrides storage.className. Cannot be changed
-  # after the installation.
+  # StorageClass of all new PersistentVolumeClaims. Overrides storage.className. An upgrade alone
+  # cannot change this value.
   storageClass: ""
-  # StorageClass of new PersistentVolumeClaims for which no other class is set. Cannot be changed
-  # after the installation.
+  # StorageClass of new PersistentVolumeClaims for which no other class is set. An upgrade alone
+  # cannot change this value.
   defaultStorageClass: ""
 
 # Additional Kubernetes objects, such as a PodMonitor. The chart renders them unchanged.
 extraObjects: []
 
 # Changes that the chart refuses, but that you want to make anyway. Copy their names from the error message of
-# helm upgrade, for example fewer-brokers:payments-broker:2. Remove them after the upgrade.
+# helm upgrade, for example storage:payments-broker. Remove them after the upgrade.
 acceptedChanges: []
 
 # Set by kafka-k8s, so that helm upgrade --reuse-values works with later versions of the chart. Do not change it.

@@ -142,12 +142,19 @@ after by name, each with the files of its pods, their static volumes, NetworkPol
 {{- end }}
 {{- $fields := list }}
 {{- $afterwards := list }}
+{{- $kept := list }}
 {{- $before := include "kafka-k8s.external.immutable" $running.set | fromJson }}
 {{- range $field, $value := include "kafka-k8s.external.immutable" $rendered.set | fromJson }}
 {{- if and (hasKey $before $field) (ne $value (get $before $field)) }}
-{{- $fields = append $fields $field }}
 {{- if hasPrefix "the size" $field }}
-{{- $afterwards = append $afterwards ". Existing volume claims keep their size until you expand them" }}
+{{- $sizes := list }}
+{{- range concat $running.set.spec.volumeClaimTemplates $rendered.set.spec.volumeClaimTemplates }}
+{{- if hasSuffix (print " " .metadata.name) $field }}{{ $sizes = toJson .spec.resources.requests.storage | trimAll "\"" | append $sizes }}{{ end }}
+{{- end }}
+{{- $kept = append $kept (first $sizes) }}
+{{- $shrinks := lt (int64 $value) (get $before $field | int64) }}
+{{- $afterwards = append $afterwards (ternary ". Existing volume claims cannot shrink" ". Existing volume claims keep their size until you expand them" $shrinks) }}
+{{- $field = printf "%s from %s to %s" $field (first $sizes) (last $sizes) }}
 {{- else if hasPrefix "the StorageClass" $field }}
 {{- $afterwards = append $afterwards ". Only new volume claims use the new StorageClass" }}
 {{- else if eq "the service name" $field }}
@@ -155,6 +162,7 @@ after by name, each with the files of its pods, their static volumes, NetworkPol
 {{- else if and (eq "the list of claim templates" $field) (gt (len (splitList "," $value)) (len (splitList "," (get $before $field)))) }}
 {{- $afterwards = append $afterwards (printf ". Running pods do not get the new volumes, and block the rolling update. After the upgrade, delete %s-0 first, then each further pod when the previous one is ready" $name) }}
 {{- end }}
+{{- $fields = append $fields $field }}
 {{- end }}
 {{- end }}
 {{- with $fields }}
@@ -169,7 +177,8 @@ after by name, each with the files of its pods, their static volumes, NetworkPol
 {{- $afterwards = append $afterwards (include "kafka-k8s.external.keptName" (list $values $cluster) | print ". Or, to keep the cluster's name, add ") }}
 {{- end }}
 {{- end }}
-{{- $refused = append $refused (printf "%s: Kubernetes does not update %s. Delete the StatefulSet but not its pods with this command, then upgrade again: \"%s\"%s" $name (join " or " .) $command (uniq $afterwards | join "")) }}
+{{- $delete := ternary "Delete" (join " and " $kept | printf "Keep the size at %s. To make the change anyway, delete") (empty $kept) }}
+{{- $refused = append $refused (printf "%s: Kubernetes does not update %s. %s the StatefulSet but not its pods with this command, then upgrade again: \"%s\"%s" $name (join " or " .) $delete $command (uniq $afterwards | join "")) }}
 {{- end }}
 {{- end }}
 {{- end }}
@@ -222,9 +231,9 @@ which on they go; the namespace; what to do otherwise.
 {{- end }}
 {{- end }}
 
-{{- /* The value that keeps the names of a cluster. Argument: what comes before the names of this chart's values, the cluster's name. */}}
+{{- /* The option that keeps the names of a cluster. Argument: what comes before the names of this chart's values, the cluster's name. */}}
 {{- define "kafka-k8s.external.keptName" -}}
-{{- printf "%sfullnameOverride: %s to the values (--set %sfullnameOverride=%s)" (first .) (last .) (first .) (last .) }}
+{{- printf "--set %sfullnameOverride=%s" (first .) (last .) }}
 {{- end }}
 
 {{- /* What comes before the names of this chart's values: empty, or those of a subchart, each with a dot. Argument: the root. */}}

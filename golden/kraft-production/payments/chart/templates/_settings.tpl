@@ -57,7 +57,7 @@
 {{- end }}
 {{- range $pair := list (list "log.retention.hours" "log.retention.minutes") (list "log.retention.hours" "log.retention.ms") (list "log.retention.minutes" "log.retention.ms") (list "log.roll.hours" "log.roll.ms") (list "log.roll.jitter.hours" "log.roll.jitter.ms") }}
 {{- if and (hasKey $own (first $pair)) (hasKey $all (last $pair)) }}
-{{ $path }}.{{ first $pair }}: has no effect, because {{ last $pair }} takes precedence. Use {{ last $pair }} instead, or set it to null
+{{ $path }}.{{ first $pair }}: has no effect, because {{ last $pair }} takes precedence. Remove {{ first $pair }}, or set {{ last $pair }} to null
 {{- end }}
 {{- end }}
 {{- range $key, $most := dict "log.cleaner.min.cleanable.ratio" "1" "remote.log.manager.task.retry.jitter" "0.5" }}

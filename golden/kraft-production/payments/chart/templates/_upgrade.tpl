@@ -76,8 +76,8 @@ Argument: the root.
 {{- end }}
 
 {{- /*
-Names of the StatefulSets whose pods restart, by their files, image, resources and hooks. Kubernetes adds defaults to pods that run, so that
-others are not compared. Argument: the StatefulSets before and after by name.
+Names of the StatefulSets whose pods restart. What only the running pod template has is mostly no change: Kubernetes adds defaults, and Helm
+keeps what other tools add. Argument: the StatefulSets before and after by name.
 */}}
 {{- define "kafka-k8s.payments.restarts" -}}
 {{- $names := list }}
@@ -85,21 +85,38 @@ others are not compared. Argument: the StatefulSets before and after by name.
 {{- with get $.before $name }}
 {{- $after := $rendered.set.spec.template }}
 {{- $running := .set.spec.template }}
-{{- $pods := list }}
-{{- range list $running $after }}
-{{- $own := .metadata.annotations | default dict }}
-{{- $annotations := dict }}
-{{- range $key, $any := $after.metadata.annotations }}
-{{- $_ := get $own $key | set $annotations $key }}
-{{- end }}
-{{- $pods = dict "annotations" $annotations "main" (pick (first .spec.containers) "image" "lifecycle" "resources") | toJson | append $pods }}
-{{- end }}
-{{- if ne (first $pods) (last $pods) }}
+{{- $added := include "kafka-k8s.payments.differs" (list "" $after $running) }}
+{{- $removed := include "kafka-k8s.payments.differs" (list "" (pick (first $running.spec.containers) "lifecycle" "resources") (first $after.spec.containers)) }}
+{{- if or $added $removed }}
 {{- $names = append $names $name }}
 {{- end }}
 {{- end }}
 {{- end }}
 {{- join ", " $names }}
+{{- end }}
+
+{{- /* Some text if a tree has anything that another one lacks; else nothing. Argument: the path of both, the tree, the other one. */}}
+{{- define "kafka-k8s.payments.differs" -}}
+{{- $path := first . }}
+{{- $own := index . 1 }}
+{{- $other := index . 2 }}
+{{- if kindIs "map" $own }}
+{{- range $key, $part := $own }}
+{{- include "kafka-k8s.payments.differs" (list (print $path "/" $key) $part (get (ternary $other dict (kindIs "map" $other)) $key)) }}
+{{- end }}
+{{- else if kindIs "slice" $own }}
+{{- range $item := $own }}
+{{- $found := false }}
+{{- range ternary $other list (kindIs "slice" $other) }}
+{{- if not $found }}{{ $found = empty (include "kafka-k8s.payments.differs" (list $path $item .)) }}{{ end }}
+{{- end }}
+{{- if not $found }}x{{ end }}
+{{- end }}
+{{- else if regexMatch "/(resources/(limits|requests)/.*|sizeLimit|divisor)$" $path }}
+{{- /* Kubernetes stores 0.5 as 500m, and 1024Mi as 1Gi. */}}
+{{- $unit := ternary "kafka-k8s.payments.millis" "kafka-k8s.payments.bytes" (hasSuffix "/cpu" $path) }}
+{{- if ne (include $unit $own) (include $unit $other) }}x{{ end }}
+{{- else if and (or $own $other) (ne (toJson $own) (toJson $other)) }}x{{ end }}
 {{- end }}
 
 {{- /* The ids of brokers that a Job empties, its name, and whether it is complete or has failed, as JSON. Argument: the root. */}}

@@ -34,16 +34,16 @@ of values; the older names of values in use.
 {{- if contains "ZOOKEEPER" $port }}
 {{- $keep = printf "--set %snetworkPolicy.enabled=false" $.values }}
 {{- end }}
-{{- $says = append $says (printf "port %s would immediately be closed to clients %s. To keep their access, add %s" $listener (join ", and to clients " $lost.words) $keep) }}
+{{- $says = append $says (printf "listener %s would immediately be closed to clients %s. To keep their access, add %s" $listener (join ", and to clients " $lost.words) $keep) }}
 {{- end }}
 {{- $gone := $addresses }}
 {{- range $addresses }}{{ if has . $outside }}{{ $gone = list }}{{ end }}{{ end }}
 {{- if $gone }}
-{{- $says = append $says (printf "brokers would advertise %s instead of %s on port %s, so external clients that use the old addresses would be cut off. Keep the current values of %s" (join ", " $outside | default "names inside the Kubernetes cluster") (join ", " $gone) $listener $path) }}
+{{- $says = append $says (printf "brokers would advertise %s instead of %s on listener %s, so external clients that use the old addresses would be cut off. Keep the current values of %s" (join ", " $outside | default "names inside the Kubernetes cluster") (join ", " $gone) $listener $path) }}
 {{- end }}
 {{- range get $old.logins $listener | default list }}
 {{- if not (has . (get $new.logins $next | default list)) }}
-{{- $says = append $says (printf "clients that log in to port %s with %s would be cut off. Keep this mechanism in the description until no client uses it" $listener .) }}
+{{- $says = append $says (printf "clients that log in to listener %s with %s would be cut off. Keep this mechanism in the description until no client uses it" $listener .) }}
 {{- end }}
 {{- end }}
 {{- else }}
