@@ -137,6 +137,13 @@ public final class OutputFolder {
             });
             return names;
         });
+        if (!edited.isEmpty() && !isGenerated()) {
+            return Optional.of(
+                    "in " + path + ", " + Inventory.FILE + " is missing, so generate cannot tell whether it wrote "
+                            + String.join(", ", edited) + ". If you deleted " + Inventory.FILE
+                            + ", restore it. Otherwise, move your own files"
+                            + " to another folder, or overwrite them with -Dkafka-k8s.overwrite.");
+        }
         return edited.isEmpty()
                 ? Optional.empty()
                 : Optional.of("in " + path + ", " + String.join(", ", edited)

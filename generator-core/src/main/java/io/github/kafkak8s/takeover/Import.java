@@ -94,10 +94,12 @@ public final class Import {
         NodeFiles files = NodeFiles.of(request.nodeFiles().orElse(""));
         List<String> unknown = files.missing(pods);
         if (!unknown.isEmpty()) {
-            throw new ImportException(
-                    "import needs the node IDs and the cluster ID from the disks of " + String.join(", ", unknown)
-                            + ". Run the following command, then run import again with -Dkafka-k8s.meta=meta.txt:\n\n"
-                            + NodeFilesCommand.of(sets));
+            throw new ImportException((request.nodeFiles().isPresent()
+                            ? "The kafka-k8s.meta file does not contain the node IDs and the cluster ID of "
+                            : "import needs the node IDs and the cluster ID from the disks of ")
+                    + String.join(", ", unknown)
+                    + ". Run the following command, then run import again with -Dkafka-k8s.meta=meta.txt:\n\n"
+                    + NodeFilesCommand.of(sets));
         }
         Expression<KafkaCluster> description = new RunningBrokers(sets, files).describe(request.accepted());
         KafkaCluster cluster = description.value();
@@ -194,7 +196,8 @@ public final class Import {
         Map<String, List<KafkaSet>> byInstance =
                 all.stream().collect(Collectors.groupingBy(KafkaSet::instance, TreeMap::new, Collectors.toList()));
         if (instance.isPresent() ? !byInstance.containsKey(instance.get()) : byInstance.size() > 1) {
-            throw new ImportException("The input contains these installations: "
+            throw new ImportException(instance.map(name -> "There is no installation \"" + name + "\". ")
+                            .orElse("") + "The input contains these installations: "
                     + String.join(", ", byInstance.keySet()) + ". Choose one with -Dkafka-k8s.instance=NAME");
         }
         return byInstance.get(instance.orElse(byInstance.keySet().iterator().next()));

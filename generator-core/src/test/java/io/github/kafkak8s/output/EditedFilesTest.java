@@ -98,7 +98,8 @@ class EditedFilesTest extends OutputFolderCase {
         Files.writeString(folder.resolve("a.yaml"), "somebody's\n");
 
         assertThatThrownBy(() -> write(Map.of("a.yaml", "a\n")))
-                .hasMessageContaining(", a.yaml was edited by hand or not");
+                .hasMessageContaining(
+                        ", inventory.sha256 is missing, so generate cannot tell whether it wrote a.yaml.");
         assertThat(names(folder)).containsExactly("a.yaml");
     }
 

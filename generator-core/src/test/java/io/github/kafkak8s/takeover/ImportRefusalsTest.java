@@ -244,4 +244,37 @@ class ImportRefusalsTest {
 
         assertThat(result.source() + result.files()).doesNotContain("interbroker-password-placeholder");
     }
+
+    @Test
+    void aFileWithoutThePodsIsNamed() {
+        for (String file : new String[] {"", Source.files("other", "node.id", 0)}) {
+            assertThatThrownBy(() -> Import.of(Source.request(Source.BITNAMI_22.objects(), Optional.of(file))))
+                    .hasMessageStartingWith(
+                            "The kafka-k8s.meta file does not contain the node IDs and the cluster ID of mine-kafka-0,");
+        }
+    }
+
+    @Test
+    void anUnknownInstallationIsNamed() {
+        Import.Request request = new Import.Request(
+                Source.BITNAMI_22.objects(),
+                Optional.empty(),
+                Optional.of("nope"),
+                Set.of(),
+                "com.example",
+                "",
+                "deploy");
+        assertThatThrownBy(() -> Import.of(request))
+                .hasMessageStartingWith(
+                        "There is no installation \"nope\". The input contains these installations: mine.");
+    }
+
+    @Test
+    void aSyntaxErrorDoesNotQuoteTheInput() {
+        for (String yaml : new String[] {"a: b\npassword: hunter2: c\n", "a: b\npassword: \"hunter2"}) {
+            assertThatThrownBy(() -> Import.of(Source.request(yaml, Optional.empty())))
+                    .hasMessageContaining("line 2")
+                    .hasMessageNotContaining("hunter2");
+        }
+    }
 }

@@ -17,6 +17,9 @@ public record KubernetesObjects(List<Field> all) {
     /** Names get into commands: none that a shell takes for something else. */
     private static final Pattern NAME = Pattern.compile("[a-z0-9][a-z0-9.-]{0,252}");
 
+    /** The line that the parser quotes in a syntax error, and the marker below it. It may contain a password. */
+    private static final Pattern EXCERPT = Pattern.compile(":\n {4}[^\n]*\n +\\^");
+
     /** Kubernetes' own notes in the metadata, which say nothing about how somebody installed something, and which nobody can apply. */
     public static final Set<String> NOTES = Set.of(
             "creationTimestamp",
@@ -42,7 +45,9 @@ public record KubernetesObjects(List<Field> all) {
                 add(document, all);
             }
         } catch (IllegalArgumentException e) {
-            throw new ImportException("The input " + e.getMessage() + ". Use the output of kubectl get … -o yaml.");
+            throw new ImportException("The input "
+                    + EXCERPT.matcher(e.getMessage()).replaceAll("").strip()
+                    + ". Use the output of kubectl get … -o yaml.");
         }
         return new KubernetesObjects(all);
     }
