@@ -1,10 +1,12 @@
 package io.github.kafkak8s.manifests;
 
+import io.github.kafkak8s.check.keys.FeatureLevels;
 import io.github.kafkak8s.config.security.AdminConfig;
 import io.github.kafkak8s.layout.DataVolume;
 import io.github.kafkak8s.layout.Layout;
 import io.github.kafkak8s.layout.PodSet;
 import io.github.kafkak8s.layout.TlsSecret;
+import io.github.kafkak8s.model.KRaft;
 import io.github.kafkak8s.model.storage.Claim;
 import io.github.kafkak8s.model.storage.ClaimRetention;
 import java.util.ArrayList;
@@ -32,6 +34,7 @@ final class OperationsPage {
         operations.restart();
         operations.fullDisks();
         operations.lostDisks();
+        operations.upgrade();
         operations.quorum();
         operations.certificates();
         operations.stop();
@@ -145,6 +148,24 @@ final class OperationsPage {
             commands.add("kubectl apply --server-side -k .   # recreates the claim");
         }
         return commands;
+    }
+
+    /** The plan prints the command only once, and users wait for weeks before they run it. */
+    private void upgrade() {
+        if (layout.isWithKRaft()
+                && layout.migration()
+                        .filter(migration -> migration.phase() != KRaft.Phase.KRAFT)
+                        .isEmpty()) {
+            String line = layout.cluster().version().line();
+            page.section("Finalize a Kafka upgrade")
+                    .text("After an upgrade to Kafka " + line
+                            + ", the cluster keeps its older metadata.version until you finalize the upgrade."
+                            + " New clusters and patch versions do not need this step.")
+                    .text(
+                            "Caution: you cannot undo this step, and you cannot downgrade Kafka afterwards. When all pods run Kafka "
+                                    + line + ", run:")
+                    .commands(tool("kafka-features", FeatureLevels.upgrade(line)));
+        }
     }
 
     private void quorum() {

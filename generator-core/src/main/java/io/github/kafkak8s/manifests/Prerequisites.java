@@ -21,6 +21,9 @@ import java.util.stream.Stream;
 
 /** Lists what must exist before the manifests are applied: Secrets, StorageClasses, operators and the like. */
 final class Prerequisites {
+    /** Said of the namespace in the first item. */
+    static final String CREATED = "which these manifests create";
+
     private final Set<String> inNamespace = new TreeSet<>();
     private final Set<String> inCluster = new TreeSet<>();
 
@@ -66,7 +69,7 @@ final class Prerequisites {
         List<String> items = new ArrayList<>();
         if (!inNamespace.isEmpty()) {
             items.add("in the namespace `" + namespace.name() + "`, "
-                    + (namespace.created() ? "which these manifests create" : "which must exist first") + ": "
+                    + (namespace.created() ? CREATED : "which must exist first") + ": "
                     + String.join(", ", inNamespace));
         }
         if (!inCluster.isEmpty()) {

@@ -72,6 +72,11 @@ final class ReviewPage {
         if (!needed.isEmpty()) {
             page.text("These must exist:");
             needed.forEach(page::item);
+            if (needed.get(0).contains(Prerequisites.CREATED)) {
+                page.text(
+                        "If the namespace does not exist yet, apply the manifests first, and then create these objects in the namespace."
+                                + " The pods wait until the objects exist.");
+            }
         }
         StorageSteps.onNodes(page, layout);
     }

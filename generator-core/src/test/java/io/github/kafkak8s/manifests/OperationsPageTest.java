@@ -3,9 +3,12 @@ package io.github.kafkak8s.manifests;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.kafkak8s.Generator;
+import io.github.kafkak8s.check.keys.FeatureLevels;
 import io.github.kafkak8s.model.Brokers;
 import io.github.kafkak8s.model.KRaft;
 import io.github.kafkak8s.model.KafkaCluster;
+import io.github.kafkak8s.model.KafkaVersion;
+import io.github.kafkak8s.model.ZooKeeper;
 import io.github.kafkak8s.model.storage.Claim;
 import io.github.kafkak8s.model.storage.ClaimRetention.Policy;
 import io.github.kafkak8s.model.storage.Storage;
@@ -52,5 +55,17 @@ class OperationsPageTest {
                         .brokers(Brokers.of(3).storage(CLAIM).claimRetention(whenDeleted, whenScaled)))
                 .get("OPERATIONS.md");
         assertThat(page.contains("--replicas=0")).isEqualTo(isTold);
+    }
+
+    @Test
+    void onlyKRaftClustersFinalizeAnUpgrade() {
+        KafkaCluster shop = KafkaCluster.named("shop").version(KafkaVersion.V3_9_1);
+        assertThat(Generator.manifests(shop.version(KafkaVersion.V4_3_1)).get("OPERATIONS.md"))
+                .containsSubsequence(
+                        "## Finalize a Kafka upgrade",
+                        "you cannot undo this step",
+                        "kafka-features.sh --bootstrap-server localhost:9091 " + FeatureLevels.upgrade("4.3") + "\n");
+        assertThat(Generator.manifests(shop.coordination(ZooKeeper.ensemble(3))).get("OPERATIONS.md"))
+                .doesNotContain("Finalize");
     }
 }

@@ -131,4 +131,14 @@ class PrerequisitesTest {
     private static String page(KafkaCluster cluster) {
         return Generator.manifests(cluster).get("README.md");
     }
+
+    @Test
+    void objectsOfACreatedNamespaceComeAfterTheManifests() {
+        assertThat(page(KafkaCluster.named("orders")
+                        .namespace(Namespace.created("kafka"))
+                        .imagePullSecrets("registry")))
+                .contains(
+                        "which these manifests create: Secret `registry`\n\nIf the namespace does not exist yet, apply the manifests first,",
+                        "The pods wait until the objects exist.");
+    }
 }
