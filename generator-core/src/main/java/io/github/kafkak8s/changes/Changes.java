@@ -23,7 +23,6 @@ import io.github.kafkak8s.changes.settings.TopicChanges;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -46,17 +45,17 @@ public record Changes(List<Refusal> refusals, List<Refusal> accepted, List<Findi
 
     /** What to do before the new manifests are applied: most of it, because Kubernetes refuses to update something. */
     public List<String> remedies() {
-        return texts(Set.of(Time.FIRST, Time.APPLYING));
+        return texts(true);
     }
 
     /** What is worth knowing, such as which pods restart and why, and what is to do afterwards. */
     public List<String> notes() {
-        return texts(Set.of(Time.APPLIED, Time.MEANWHILE, Time.AFTERWARDS));
+        return texts(false);
     }
 
-    private List<String> texts(Set<Time> times) {
+    private List<String> texts(boolean remedies) {
         return others.stream()
-                .filter(finding -> times.contains(finding.time()))
+                .filter(finding -> finding.isRemedy() == remedies)
                 .map(Finding::toString)
                 .toList();
     }

@@ -41,6 +41,10 @@ final class AddedPrerequisites {
                 .filter(line -> old.lines().noneMatch(known -> parts(known).containsAll(parts(line))))
                 .map(line -> line.substring(2).replace("`", ""))
                 .map(line -> (line.startsWith("in ") ? "These must exist " : "This must exist: ") + line + ".")
+                .map(text -> before.isEmpty() && text.contains("which these manifests create")
+                        ? text
+                                + " Create these objects after you apply the manifests. The pods wait until the objects exist."
+                        : text)
                 .forEach(text -> added.first(Effect.NONE, text));
         return added.others();
     }

@@ -3,12 +3,14 @@ package io.github.kafkak8s.plan;
 import io.github.kafkak8s.changes.finding.Effect;
 import io.github.kafkak8s.changes.objects.ImmutableFields;
 import io.github.kafkak8s.changes.running.RenderedObjects;
+import io.github.kafkak8s.changes.running.RunningCluster;
 import io.github.kafkak8s.layout.Labels;
 import io.github.kafkak8s.yaml.Part;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 
 /** What Kubernetes does with each object that differs. */
 final class ObjectChanges {
@@ -26,14 +28,35 @@ final class ObjectChanges {
             Part was = before.byId().get(id);
             Part is = after.byId().get(id);
             if (was == null) {
-                changes.add(new ObjectChange(Effect.DYNAMIC, id, "is new"));
+                changes.add(new ObjectChange(
+                        Effect.DYNAMIC,
+                        id,
+                        isRunningClaim(id, before)
+                                ? "already exists, keeps its data, and becomes part of the manifests"
+                                : "is new"));
             } else if (is == null) {
-                changes.add(new ObjectChange(Effect.NONE, id, "stays until you delete it or a GitOps tool prunes it"));
+                changes.add(new ObjectChange(
+                        Effect.NONE, id, "stays until you delete it or a GitOps tool prunes it" + stops(id, was)));
             } else if (!was.equals(is)) {
                 changes.add(change(id, was, is));
             }
         }
         return changes;
+    }
+
+    /** Whether a StatefulSet has created it for one of its pods. */
+    private static boolean isRunningClaim(RenderedObjects.Id id, RenderedObjects before) {
+        return id.kind().equals("PersistentVolumeClaim")
+                && RunningCluster.of(before).sets().values().stream()
+                        .filter(set -> set.namespace().equals(id.namespace()))
+                        .anyMatch(set -> IntStream.range(0, set.pods())
+                                .anyMatch(ordinal -> set.claims(ordinal).contains(id.name())));
+    }
+
+    private static String stops(RenderedObjects.Id id, Part removed) {
+        boolean isOfBrokers =
+                removed.at("metadata", "labels", Labels.COMPONENT).text().startsWith("broker");
+        return id.kind().equals("StatefulSet") ? "; its " + (isOfBrokers ? "brokers" : "pods") + " then stop" : "";
     }
 
     private static ObjectChange change(RenderedObjects.Id id, Part was, Part is) {
@@ -66,6 +89,9 @@ final class ObjectChanges {
         if (FILES.contains(id.kind()) && isOfTopics) {
             return new ObjectChange(Effect.DYNAMIC, id, "a Job applies it");
         }
+        if (!is.at("metadata", "labels", "grafana_dashboard").isEmpty()) {
+            return new ObjectChange(Effect.NONE, id, "the Grafana dashboard changes");
+        }
         if (FILES.contains(id.kind())) {
             return new ObjectChange(Effect.NONE, id, "pods read it when they start");
         }
@@ -79,7 +105,10 @@ final class ObjectChanges {
     private static String size(Part was, Part is) {
         Part old = was.at("spec", "replicas");
         Part now = is.at("spec", "replicas");
-        return old.equals(now) ? "" : "scales from " + old.text() + " to " + now.text() + " pods, ";
+        return old.equals(now)
+                ? ""
+                : "scales from " + old.text() + " to " + now.text()
+                        + (now.text().equals("1") ? " pod, " : " pods, ");
     }
 
     /** A StatefulSet's controller begins with the last pod. That of a Deployment replaces one whose name nobody knows. */

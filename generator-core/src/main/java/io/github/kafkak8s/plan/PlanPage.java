@@ -16,7 +16,7 @@ public final class PlanPage {
         if (plan.isEmpty()) {
             return "Nothing changes.\n";
         }
-        StringBuilder text = new StringBuilder("**" + PlanText.summary(plan).replaceFirst(",", "**,") + "\n");
+        StringBuilder text = new StringBuilder("**" + PlanText.summary(plan).replaceFirst("[,.]", "**$0") + "\n");
         if (!plan.changes().refusals().isEmpty()) {
             text.append("\n> [!CAUTION]\n");
             plan.changes().refusals().forEach(refusal -> text.append("> - " + escaped(refusal.toString()) + "\n"));

@@ -37,11 +37,13 @@ public final class PlanText {
     static String summary(Plan plan) {
         int pods = plan.restarts();
         String time = plan.minutes() + (plan.minutes() == 1 ? " minute" : " minutes");
-        return plan.effect()
-                + (pods == 0
-                        ? ", no pod restarts."
-                        : ", " + pods + (pods == 1 ? " pod restarts" : " pods restart") + " in about " + time
-                                + ", or longer if replicas need time to catch up.");
+        String restarts = pods + (pods == 1 ? " pod restarts" : " pods restart") + " in about " + time
+                + ", or longer if replicas need time to catch up.";
+        return switch (plan.effect()) {
+            case NONE -> "no effect on running pods.";
+            case REFUSED -> plan.effect() + (pods == 0 ? "." : ". If you accept it, " + restarts);
+            default -> plan.effect() + ", " + (pods == 0 ? "no pod restarts." : restarts);
+        };
     }
 
     static String what(ObjectChange object) {

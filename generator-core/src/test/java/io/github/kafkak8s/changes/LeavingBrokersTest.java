@@ -5,11 +5,15 @@ import static io.github.kafkak8s.changes.ChangesFixture.changes;
 import static io.github.kafkak8s.changes.ChangesFixture.tokens;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.kafkak8s.Generator;
+import io.github.kafkak8s.changes.running.RunningCluster;
 import io.github.kafkak8s.model.Brokers;
 import io.github.kafkak8s.model.KafkaCluster;
+import io.github.kafkak8s.model.KafkaVersion;
 import io.github.kafkak8s.model.placement.Rack;
 import io.github.kafkak8s.model.pod.Image;
 import io.github.kafkak8s.model.unit.Size;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Brokers may go once a Job has moved their replicas. */
@@ -41,7 +45,10 @@ class LeavingBrokersTest {
                         only -> assertThat(only)
                                 .startsWith(
                                         "shop-broker: brokers 3 and 4 will be removed. Before you apply this change, wait for the Job"),
-                        job -> assertThat(job).startsWith("The Job that moves replicas runs only once."));
+                        job -> assertThat(job)
+                                .startsWith(
+                                        "If you applied this same description before, delete its old Job so that it runs again."
+                                                + " This Job moves replicas."));
         assertThat(tokens(FIVE, BALANCED)).containsExactly("fewer-brokers:shop-broker:3");
         assertThat(tokens(BALANCED.brokers(Brokers.of(5).leaving(1)), BALANCED))
                 .containsExactly("fewer-brokers:shop-broker:3");
@@ -125,5 +132,37 @@ class LeavingBrokersTest {
                 .anyMatch(remedy -> remedy.startsWith("shop-broker-hot: brokers 100 and 101 will be removed."))
                 .anyMatch(remedy -> remedy.endsWith("instance=shop,app.kubernetes.io/component=broker-hot"));
         assertThat(gone.notes()).noneMatch(note -> note.contains("unregister"));
+    }
+
+    @Test
+    void claimsAreDeletedLastAndOnlyAfterTheNewJob() {
+        KafkaCluster pool =
+                BALANCED.brokerPool("hot", Brokers.of(2).firstNodeId(100).leaving(2));
+        for (KafkaCluster before : List.of(LEAVING, pool)) {
+            assertThat(String.join("\n", changes(before, BALANCED).notes()))
+                    .containsSubsequence(
+                            "Wait for the new Job", awaited(BALANCED), "only if the new Job succeeded", "delete pvc");
+            KafkaCluster older = BALANCED.version(KafkaVersion.V3_9_1);
+            assertThat(String.join(
+                            "\n",
+                            changes(before.version(KafkaVersion.V3_9_1), older).notes()))
+                    .containsSubsequence(
+                            awaited(older), "--for=delete", "--id ", "only if the new Job succeeded", "delete pvc");
+        }
+        assertThat(String.join("\n", changes(LEAVING, DEDICATED).notes()))
+                .contains("delete pvc")
+                .doesNotContain("new Job");
+    }
+
+    @Test
+    void aStepWaitsForTheMovesToNewBrokers() {
+        assertThat(changes(BALANCED, FIVE).notes())
+                .anyMatch(note -> note.startsWith("Wait for the Job that moves replicas to the new brokers.")
+                        && note.contains(awaited(FIVE)));
+    }
+
+    private static String awaited(KafkaCluster cluster) {
+        return "job/" + RunningCluster.of(Generator.manifests(cluster)).mover().orElseThrow()
+                + " --for=condition=complete";
     }
 }

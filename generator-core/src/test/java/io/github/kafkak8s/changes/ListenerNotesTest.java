@@ -78,7 +78,7 @@ class ListenerNotesTest {
                 .singleElement()
                 .satisfies(refusal -> assertThat(refusal.toString())
                         .contains(
-                                "9094 PLAINTEXT",
+                                "PLAINTEXT on port 9094",
                                 "Keep inherited(…) as it was until the cluster has TLS.",
                                 "prints the steps to stop all pods at once"));
     }
@@ -200,8 +200,8 @@ class ListenerNotesTest {
                 .singleElement()
                 .asString()
                 .contains(
-                        "changes from pods that need 9091 PLAINTEXT, 9093 PLAINTEXT"
-                                + " to pods without 9091 PLAINTEXT, 9093 PLAINTEXT.",
+                        "changes from pods that need PLAINTEXT on ports 9091 and 9093"
+                                + " to pods without PLAINTEXT on ports 9091 and 9093.",
                         "Apply step(TlsStep.USED) first.");
     }
 

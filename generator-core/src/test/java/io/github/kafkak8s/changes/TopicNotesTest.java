@@ -105,7 +105,8 @@ class TopicNotesTest {
         assertThat(changes(after, before).remedies())
                 .singleElement()
                 .asString()
-                .startsWith("The Job that creates topics runs only once.")
+                .startsWith("If you applied this same description before, delete its old Job so that it runs again."
+                        + " This Job creates topics.")
                 .containsPattern("kubectl delete job -n kafka shop-topics-[0-9a-f]{8} --ignore-not-found$");
         assertThat(changes(before, before.brokers(Brokers.of(3).label("team", "a")))
                         .remedies())

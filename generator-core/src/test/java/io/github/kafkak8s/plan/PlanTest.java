@@ -9,6 +9,7 @@ import io.github.kafkak8s.model.Brokers;
 import io.github.kafkak8s.model.KRaft;
 import io.github.kafkak8s.model.KafkaCluster;
 import io.github.kafkak8s.model.KafkaVersion;
+import io.github.kafkak8s.model.Namespace;
 import io.github.kafkak8s.model.ZooKeeper;
 import io.github.kafkak8s.model.companion.KafbatUi;
 import io.github.kafkak8s.model.listener.Certificates;
@@ -152,7 +153,8 @@ class PlanTest {
 
         assertThat(plan.steps()).isEmpty();
         assertThat(PlanPage.of(List.of(plan)))
-                .startsWith("## What this does to running Kafka clusters\n\n### shop\n\n**refused**, 6 pods restart")
+                .startsWith(
+                        "## What this does to running Kafka clusters\n\n### shop\n\n**refused**. If you accept it, 6 pods restart")
                 .contains("> [!CAUTION]\n> - coordination.size (voters:shop-controller:5): changes from 3 to 5.")
                 .contains("| rolling-restart | StatefulSet `shop-controller` | scales from 3 to 5 pods, pods restart:");
     }
@@ -304,5 +306,46 @@ class PlanTest {
                 .asInstanceOf(org.assertj.core.api.InstanceOfAssertFactories.map(String.class, Object.class))
                 .containsEntry("effect", "refused")
                 .containsEntry("minutes", 5);
+    }
+
+    @Test
+    void objectsOfACreatedNamespaceComeAfterTheManifests() {
+        var manifests =
+                Generator.manifests(SHOP.namespace(Namespace.created("kafka")).imagePullSecrets("registry"));
+        assertThat(PlanText.of(Plan.ofNew("shop", Delivery.ofManifests("deploy"), manifests)))
+                .contains("Secret registry. Create these objects after you apply the manifests.");
+    }
+
+    @Test
+    void aDashboardDoesNotConcernPods() {
+        String dashboard =
+                "kind: ConfigMap\nmetadata:\n  name: shop-dashboard\n  labels:\n    grafana_dashboard: '1'\ndata:\n  kafka.json: ";
+        String file = "20-configmap-shop-dashboard.yaml";
+        Plan plan = Plan.of(
+                "shop",
+                Delivery.ofManifests("deploy"),
+                Map.of(file, dashboard + "old\n"),
+                Map.of(file, dashboard + "new\n"),
+                Changes.none());
+        assertThat(PlanText.of(plan))
+                .startsWith("shop: no effect on running pods.\n")
+                .contains("ConfigMap shop-dashboard: the Grafana dashboard changes\n");
+        assertThat(PlanPage.of(List.of(plan))).contains("\n**no effect on running pods**.\n");
+    }
+
+    @Test
+    void theBrokersOfARemovedPoolStop() {
+        assertThat(PlanText.of(plan(SHOP.brokerPool("hot", Brokers.of(2).firstNodeId(100)), SHOP)))
+                .contains(
+                        "StatefulSet shop-broker-hot: stays until you delete it or a GitOps tool prunes it; its brokers then stop\n");
+    }
+
+    @Test
+    void onlyTheClaimsOfNewPodsAreNew() {
+        Claim grown = Storage.claim(Size.gibibytes(20)).grownFrom(Size.gibibytes(10));
+        assertThat(PlanText.of(plan(
+                        SHOP.brokers(Brokers.of(3).storage(Storage.claim(Size.gibibytes(10)))),
+                        SHOP.brokers(Brokers.of(4).storage(grown)))))
+                .contains("data-shop-broker-2: already exists, keeps its data,", "data-shop-broker-3: is new");
     }
 }

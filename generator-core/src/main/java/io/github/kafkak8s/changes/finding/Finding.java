@@ -11,6 +11,10 @@ import java.util.List;
  * @param commands for a shell, in the order in which they are run; often empty
  */
 public record Finding(Effect effect, Time time, String text, List<String> commands) {
+    /** Begins a step that is rarely needed, and harmless otherwise. */
+    static final String IF_APPLIED_BEFORE =
+            "If you applied this same description before, delete its old Job so that it runs again.";
+
     /** When to act. */
     public enum Time {
         /** Before the new manifests are applied: otherwise Kubernetes refuses them, or pods stop. */
@@ -27,6 +31,16 @@ public record Finding(Effect effect, Time time, String text, List<String> comman
 
     public Finding {
         commands = List.copyOf(commands);
+    }
+
+    /** Whether somebody has to act before the new manifests are applied, or while applying them. */
+    public boolean isRemedy() {
+        return time == Time.FIRST || time == Time.APPLYING;
+    }
+
+    /** Whether a log must make it stand out. */
+    public boolean isWarning() {
+        return effect == Effect.ONE_WAY || (isRemedy() && !text.startsWith(IF_APPLIED_BEFORE));
     }
 
     /** For a log: each command on a line of its own. */

@@ -25,6 +25,14 @@ public final class Findings {
         others.add(new Finding(effect, Finding.Time.FIRST, text, List.of(commands)));
     }
 
+    /** How to run a Job whose name an earlier description may have used. */
+    public void runAgain(String namespace, String job, String does) {
+        first(
+                Effect.NONE,
+                Finding.IF_APPLIED_BEFORE + " This Job " + does + ".",
+                "kubectl delete job -n " + namespace + " " + job + " --ignore-not-found");
+    }
+
     /** What the new manifests take over from others. */
     public void takeOver(String text) {
         others.add(new Finding(Effect.DYNAMIC, Finding.Time.APPLYING, text, List.of()));

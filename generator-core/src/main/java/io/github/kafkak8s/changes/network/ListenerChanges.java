@@ -8,9 +8,12 @@ import io.github.kafkak8s.changes.running.RunningSet;
 import io.github.kafkak8s.facts.Connections;
 import io.github.kafkak8s.facts.Harm;
 import io.github.kafkak8s.yaml.Part;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -65,9 +68,29 @@ public final class ListenerChanges {
     /** What only the pods of one side use; if that is nothing, what they lack. */
     private static String side(Set<String> used, Set<String> byOthers) {
         if (used.isEmpty()) {
-            return "pods without " + String.join(", ", byOthers);
+            return "pods without " + inWords(byOthers);
         }
-        return (byOthers.isEmpty() ? "pods that need " : "") + String.join(", ", used);
+        return (byOthers.isEmpty() ? "pods that need " : "") + inWords(used);
+    }
+
+    /** E.g. {@code SSL on ports 9191 and 9193 with certificates of Issuer ca}. */
+    private static String inWords(Set<String> used) {
+        Map<String, List<String>> ports = new TreeMap<>();
+        List<String> others = new ArrayList<>();
+        for (String each : used) {
+            String[] words = each.split(" ", 2);
+            if (each.matches("[0-9]+ .+")) {
+                ports.computeIfAbsent(words[1], protocol -> new ArrayList<>()).add(words[0]);
+            } else {
+                others.add(each.replaceFirst("^Certificates", "certificates"));
+            }
+        }
+        String protocols = ports.entrySet().stream()
+                .map(of -> of.getKey()
+                        + (of.getValue().size() == 1 ? " on port " : " on ports ")
+                        + String.join(" and ", of.getValue()))
+                .collect(Collectors.joining(", "));
+        return protocols + (ports.isEmpty() || others.isEmpty() ? "" : " with ") + String.join(" and ", others);
     }
 
     private static boolean isOpen(String used) {

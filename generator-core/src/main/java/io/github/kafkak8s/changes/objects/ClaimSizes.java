@@ -66,7 +66,8 @@ final class ClaimSizes {
                 ? dsl(from)
                 : "Storage.claim(" + dsl(most) + ")" + (isSmaller(from, most) ? ".grownFrom(" + dsl(from) + ")" : "");
         return isSmaller(to, from)
-                ? "Keep " + claim + ". Accept this change only if the running StatefulSet still has " + to + "."
+                ? "Keep " + claim + "." + (to.equals("1Gi") ? " If you added small(), remove it." : "")
+                        + " Accept this change only if the running StatefulSet still has " + to + "."
                 : (isStatic ? "Keep " : "Write ") + claim + ".";
     }
 

@@ -40,7 +40,10 @@ public final class StorageChanges {
                     String.join(", ", lost),
                     found.isEmpty() ? "nothing" : String.join(", ", found),
                     "The pod " + set.pod(ordinal) + " would start without the data in the old location.",
-                    Replicas.toOtherDisks(set)));
+                    !set.setting("log.dirs").equals(now.set().setting("log.dirs"))
+                                    && old.volumes(ordinal).equals(now.volumes(ordinal))
+                            ? "Keep logFolder(…) as it was."
+                            : Replicas.toOtherDisks(set)));
         } else if (!was.isEmpty() && !is.isEmpty() && !was.equals(is)) {
             boolean isBesideRecords = now.data(ordinal).contains(was);
             if (isBesideRecords || set.isController()) {

@@ -23,14 +23,18 @@ public final class BrokerChanges {
     public static void check(RunningCluster before, RunningCluster after, Findings findings) {
         before.common(after).forEach((was, is) -> {
             if (was.isBroker() && is.pods() < was.pods()) {
-                if (isEmptied(before, was, is.pods())) {
+                boolean isEmptied = isEmptied(before, was, is.pods());
+                if (isEmptied) {
                     awaitMoves(before, was, is.pods(), findings);
-                    RemovedSets.claims(was, is.pods(), findings);
+                    awaitRemoval(after, findings);
                 } else {
                     findings.refuse(fewer(was, is, after));
                 }
                 if (is.clusterId().isPresent() && !isForgotten(after)) {
                     unregister(was, is.pods(), was, findings);
+                }
+                if (isEmptied) {
+                    RemovedSets.claims(was, is.pods(), after.mover().isPresent(), findings);
                 }
             } else if (was.isBroker() && is.pods() > was.pods()) {
                 added(after, is, was.pods(), findings);
@@ -59,6 +63,10 @@ public final class BrokerChanges {
                     Effect.DATA_MOVE,
                     set.name() + ": a Job moves replicas to " + Replicas.brokers(set.nodeIds(fromOrdinal, set.pods()))
                             + ".");
+            findings.afterwards(
+                    Effect.DATA_MOVE,
+                    "Wait for the Job that moves replicas to the new brokers.",
+                    await(after).toArray(String[]::new));
         } else {
             findings.afterwards(Effect.DATA_MOVE, Replicas.moveTo(set, fromOrdinal));
         }
@@ -102,14 +110,22 @@ public final class BrokerChanges {
                         .toArray(String[]::new));
     }
 
+    /** If the Job finds replicas on removed brokers, their claims are the only way back. */
+    static void awaitRemoval(RunningCluster after, Findings findings) {
+        if (after.mover().isPresent()) {
+            findings.afterwards(
+                    Effect.DATA_MOVE,
+                    "Wait for the new Job, which fails if replicas were left on the removed brokers."
+                            + " In that case, keep their volume claims and add the brokers again.",
+                    await(after).toArray(String[]::new));
+        }
+    }
+
     /** Kubernetes runs a Job of one name once, and an earlier description may have had the same brokers. */
     private static void again(RunningCluster before, RunningCluster after, Findings findings) {
         after.mover()
                 .filter(job -> !before.mover().equals(Optional.of(job)))
-                .ifPresent(job -> findings.first(
-                        Effect.NONE,
-                        "The Job that moves replicas runs only once. Delete any earlier Job with the same name.",
-                        "kubectl delete job -n " + after.namespace() + " " + job + " --ignore-not-found"));
+                .ifPresent(job -> findings.runAgain(after.namespace(), job, "moves replicas"));
     }
 
     /** Until it has ended in any way: one that has failed never completes. */

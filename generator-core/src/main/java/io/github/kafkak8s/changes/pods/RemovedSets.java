@@ -50,14 +50,15 @@ public final class RemovedSets {
 
     private static void removed(RunningSet set, RunningCluster before, RunningCluster after, Findings findings) {
         Optional<RunningSet> twin = twin(set, before, after);
-        if (set.isBroker() && twin.isEmpty() && BrokerChanges.isEmptied(before, set, 0)) {
+        boolean isEmptied = set.isBroker() && twin.isEmpty() && BrokerChanges.isEmptied(before, set, 0);
+        if (isEmptied) {
             BrokerChanges.awaitMoves(before, set, 0, findings);
             // Before the next Job starts: it waits for these pods to stop, and then tells the controllers.
             findings.first(
                     Effect.DYNAMIC,
                     set.name() + ": delete the StatefulSet once its replicas have moved.",
                     delete(set, after));
-            claims(set, 0, findings);
+            BrokerChanges.awaitRemoval(after, findings);
         } else {
             findings.refuse(successor(set, before, after)
                     .map(added -> renamed(set, added))
@@ -75,6 +76,9 @@ public final class RemovedSets {
         if (set.isBroker() && set.clusterId().isPresent() && twin.isEmpty() && !BrokerChanges.isForgotten(after)) {
             before.commonBrokers(after)
                     .ifPresent(stays -> BrokerChanges.unregister(set, 0, stays.getValue(), findings));
+        }
+        if (isEmptied) {
+            claims(set, 0, after.mover().isPresent(), findings);
         }
     }
 
@@ -132,8 +136,8 @@ public final class RemovedSets {
                 to,
                 "All objects, addresses and volume claims would get new names. A second, empty"
                         + " cluster would start, and GitOps tools that prune would delete the running one.",
-                "Keep " + (path.equals("name") ? "named" : path) + "(\"" + from
-                        + "\"). To create a second cluster and copy the topics to it, add a second description. To replace "
+                (path.equals("name") ? "Keep named(\"" + from + "\")" : "Keep the namespace \"" + from + "\"")
+                        + ". To create a second cluster and copy the topics to it, add a second description. To replace "
                         + before.name() + ", first delete the cluster and its folder.");
     }
 
@@ -152,7 +156,7 @@ public final class RemovedSets {
                         + " and GitOps tools that prune delete it immediately. "
                         + when,
                 set.isBroker() ? Replicas.areGone(set, 0) + " && " + delete(set, after) : delete(set, after));
-        claims(set, 0, findings);
+        claims(set, 0, false, findings);
     }
 
     /** With its files and services, unless others have its label. */
@@ -166,8 +170,12 @@ public final class RemovedSets {
                         + Labels.COMPONENT + "=" + component;
     }
 
-    /** Those of pods from an ordinal on, which others of this name would find. */
-    static void claims(RunningSet set, int fromOrdinal, Findings findings) {
+    /**
+     * Those of pods from an ordinal on, which others of this name would find.
+     *
+     * @param afterJob whether an earlier step waits for a Job that looks for replicas on these pods
+     */
+    static void claims(RunningSet set, int fromOrdinal, boolean afterJob, Findings findings) {
         String claims = IntStream.range(fromOrdinal, set.pods())
                 .mapToObj(set::claims)
                 .flatMap(List::stream)
@@ -177,8 +185,9 @@ public final class RemovedSets {
             findings.afterwards(
                     Effect.DYNAMIC,
                     set.name()
-                            + ": the volume claims of the removed pods remain. Before you create"
-                            + " pods with the same names, delete the claims and their data: "
+                            + ": the volume claims of the removed pods remain. "
+                            + (afterJob ? "Continue only if the new Job succeeded. " : "")
+                            + "Before you create pods with the same names, delete the claims and their data: "
                             + "kubectl delete pvc " + claims + " -n " + set.namespace());
         }
     }
@@ -222,7 +231,7 @@ public final class RemovedSets {
                 Harm.REMOVED,
                 set.name(),
                 set.path(),
-                set.name() + " with " + set.pods() + " pods",
+                set.name() + " with " + set.pods() + (set.pods() == 1 ? " pod" : " pods"),
                 "nothing",
                 Replicas.LOST,
                 Replicas.moveFrom(set, 0));

@@ -41,7 +41,7 @@ public final class Restarts {
                     Effect.ROLLING_RESTART,
                     was.name() + ": "
                             + (pods == 1 ? "its pod restarts" : "its " + pods + " pods restart one after another")
-                            + ", because of changes to " + String.join(", ", reasons) + ".");
+                            + ", because of changes to " + String.join(", ", reasons) + "." + outage(before, was));
             if (new PodData(after.objects(), is).isInEmptyDirs()) {
                 emptied(before, was, is, findings);
             }
@@ -77,6 +77,19 @@ public final class Restarts {
         } else {
             oneAfterAnother(brokers, findings);
         }
+    }
+
+    /** No other pod takes over from the only broker, controller or ZooKeeper server. */
+    private static String outage(RunningCluster before, RunningSet set) {
+        if (set.isBroker() && before.brokerPods() == 1) {
+            return " The cluster is unavailable meanwhile, because it has only one broker.";
+        }
+        if (set.pods() == 1 && (set.isController() || !set.isBroker())) {
+            return " The cluster is partly unavailable meanwhile, because it has only one "
+                    + (set.label("component").equals("zookeeper") ? "ZooKeeper server" : "controller")
+                    + ". Kafka cannot elect leaders or create topics during the restart.";
+        }
+        return "";
     }
 
     /** Else two brokers with replicas of the same partition stop at the same time. GitOps tools keep the held restarts, too. */

@@ -83,7 +83,7 @@ public final class VersionChange {
                     after.versionLabel(),
                     "An older Kafka cannot start with a newer metadata.version, and you cannot lower the metadata.version.",
                     "Keep version " + before.versionLabel()
-                            + ", unless the following command shows a metadata.version of the older Kafka: "
+                            + ", unless metadata.version still shows the older Kafka in the column FinalizedVersionLevel. To check, run: "
                             + KafkaCommand.of(brokers, "kafka-features", KafkaCommand.server(brokers) + " describe")));
         } else {
             if (line.startsWith("4.") && before.versionLabel().startsWith("3.")) {

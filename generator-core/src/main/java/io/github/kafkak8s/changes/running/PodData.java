@@ -57,7 +57,14 @@ public record PodData(RenderedObjects objects, RunningSet set) {
     private static String inside(Part mount, String path) {
         String below = mount.at("subPath").text()
                 + path.substring(mount.at("mountPath").text().length());
-        return below.isEmpty() ? "" : below.replaceFirst("^/", "") + " in ";
+        return below.isEmpty() ? "" : "the folder \"" + below.replaceFirst("^/", "") + "\" in ";
+    }
+
+    /** The volumes of {@link #data}, without the folders in them. */
+    public Set<String> volumes(int ordinal) {
+        return data(ordinal).stream()
+                .map(folder -> folder.replaceFirst("^the folder \".*\" in ", ""))
+                .collect(Collectors.toSet());
     }
 
     private String volume(String name, int ordinal) {

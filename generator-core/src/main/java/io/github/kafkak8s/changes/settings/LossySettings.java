@@ -31,8 +31,8 @@ final class LossySettings {
                     findings.note(
                             Effect.ONE_WAY,
                             was.name() + ": with the new " + OFFSETS + ", consumer groups lose their offsets after "
-                                    + minutes
-                                    + " minutes without members. Their consumers then start from auto.offset.reset.");
+                                    + count(minutes, "minute")
+                                    + " without members. Their consumers then start from auto.offset.reset.");
                 }
             }
         });
@@ -88,10 +88,17 @@ final class LossySettings {
     }
 
     private static String inWords(long milliseconds) {
+        if (milliseconds % 60_000 != 0) {
+            return milliseconds % 1000 == 0 ? count(milliseconds / 1000, "second") : count(milliseconds, "millisecond");
+        }
         long minutes = milliseconds / 60_000;
         return minutes % 1440 == 0 && minutes > 1440
                 ? minutes / 1440 + " days"
-                : minutes % 60 == 0 && minutes > 60 ? minutes / 60 + " hours" : minutes + " minutes";
+                : minutes % 60 == 0 && minutes > 60 ? minutes / 60 + " hours" : count(minutes, "minute");
+    }
+
+    private static String count(long number, String unit) {
+        return number + " " + unit + (number == 1 ? "" : "s");
     }
 
     private static boolean isAdded(String policy, Map<String, String> old, Map<String, String> now) {

@@ -198,10 +198,7 @@ public final class TopicChanges {
     private static void again(RunningCluster before, RunningCluster after, Findings findings) {
         job(after)
                 .filter(job -> job(before).filter(old -> !old.equals(job)).isPresent())
-                .ifPresent(job -> findings.first(
-                        Effect.NONE,
-                        "The Job that creates topics runs only once. Delete any earlier Job with the same name.",
-                        "kubectl delete job -n " + after.namespace() + " " + job + " --ignore-not-found"));
+                .ifPresent(job -> findings.runAgain(after.namespace(), job, "creates topics"));
     }
 
     private static Optional<String> job(RunningCluster cluster) {

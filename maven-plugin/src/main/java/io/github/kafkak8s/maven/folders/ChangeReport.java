@@ -5,6 +5,7 @@ import io.github.kafkak8s.changes.finding.Refusal;
 import io.github.kafkak8s.maven.definition.Definition;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -92,7 +93,8 @@ public final class ChangeReport {
         return list((count, folders) ->
                         (count == 1 ? "1 change is refused, because it" : count + " changes are refused, because they")
                                 + HARM + folders.names(name) + ". " + folders.wayOut(name))
-                + "\nTo make the changes anyway, run:\n  " + generate + " -Dkafka-k8s.acceptedChanges=" + tokens
+                + unused.stream().map(token -> "\n" + matchesNothing(token)).collect(Collectors.joining())
+                + "\nTo continue anyway, run:\n  " + generate + " -Dkafka-k8s.acceptedChanges=" + tokens
                 + "\nAlso use this command if you are undoing a change that you generated but never applied.";
     }
 
@@ -115,16 +117,24 @@ public final class ChangeReport {
 
     /** What is to do, and what is worth knowing. */
     public void log(Log log) {
-        byTitle.forEach((title, changes) -> {
-            changes.remedies().forEach(remedy -> log.warn(title + ": " + remedy));
-            changes.notes().forEach(note -> log.info(title + ": " + note));
-        });
+        byTitle.forEach((title, changes) -> changes.others().stream()
+                .sorted(Comparator.comparing(finding -> !finding.isRemedy()))
+                .forEach(finding -> {
+                    if (finding.isWarning()) {
+                        log.warn(title + ": " + finding);
+                    } else {
+                        log.info(title + ": " + finding);
+                    }
+                }));
         warnOfUnused(log);
     }
 
     /** Says which tokens accept nothing: mistyped, or left from before. */
     public void warnOfUnused(Log log) {
-        unused.forEach(token -> log.warn("kafka-k8s.acceptedChanges contains " + token
-                + ", which matches no refused change in this module. Remove it."));
+        unused.forEach(token -> log.warn(matchesNothing(token) + " Remove it."));
+    }
+
+    private static String matchesNothing(String token) {
+        return "kafka-k8s.acceptedChanges contains " + token + ", which matches no refused change in this module.";
     }
 }

@@ -3,6 +3,8 @@ package io.github.kafkak8s.maven.folders;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.kafkak8s.changes.Changes;
+import io.github.kafkak8s.changes.finding.Effect;
+import io.github.kafkak8s.changes.finding.Findings;
 import io.github.kafkak8s.changes.finding.Refusal;
 import io.github.kafkak8s.decorate.Decorations;
 import io.github.kafkak8s.facts.Harm;
@@ -13,10 +15,12 @@ import io.github.kafkak8s.output.OutputFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.apache.maven.plugin.logging.SystemStreamLog;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,7 +46,7 @@ class ChangeReportTest {
                                 + "deploy/orders. If no cluster runs from this folder, delete the folder and run generate again.",
                         "  " + ONE,
                         "  " + TWO,
-                        "To make the changes anyway, run:",
+                        "To continue anyway, run:",
                         "  mvn generate -Dkafka-k8s.acceptedChanges=" + ONE.token() + "," + TWO.token(),
                         "Also use this command if you are undoing a change that you generated but never applied.");
     }
@@ -51,6 +55,8 @@ class ChangeReportTest {
     void theCommandKeepsAcceptedChangesButNotThoseThatMatchNothing() {
         assertThat(refusals(report(List.of(ONE.token(), "stale"), false, generated("deploy/orders"))))
                 .startsWith("orders (String): 1 change is refused, because it could harm")
+                .contains(
+                        "\nkafka-k8s.acceptedChanges contains stale, which matches no refused change in this module.\n")
                 .contains("acceptedChanges=" + ONE.token() + "," + TWO.token() + "\n");
     }
 
@@ -102,6 +108,43 @@ class ChangeReportTest {
                         "  " + TWO);
     }
 
+    @Test
+    void whatCannotBeUndoneIsAWarningAndAnOldJobIsNot() {
+        Findings findings = new Findings();
+        findings.note(Effect.ONE_WAY, "Records are deleted.");
+        findings.note(Effect.ROLLING_RESTART, "Pods restart.");
+        findings.first(Effect.NONE, "Wait.");
+        findings.runAgain("kafka", "orders-topics", "creates topics");
+        ChangeReport report = new ChangeReport(List.of());
+        report.add(definition(), Map.of(), Changes.none().with(findings.others()));
+        List<String> lines = new ArrayList<>();
+
+        report.log(new SystemStreamLog() {
+            @Override
+            public void warn(CharSequence text) {
+                lines.add("WARNING " + text);
+            }
+
+            @Override
+            public void info(CharSequence text) {
+                lines.add("INFO " + text);
+            }
+        });
+
+        assertThat(lines)
+                .map(line -> line.replace(" orders (String):", "").replaceFirst("(?s),.*", ""))
+                .containsExactly(
+                        "WARNING Wait.",
+                        "INFO If you applied this same description before",
+                        "WARNING Records are deleted.",
+                        "INFO Pods restart.");
+    }
+
+    private static Definition definition() {
+        return new Definition(
+                String.class, CLUSTER, new Target("", ""), cluster -> Decorations.none(), new TreeMap<>(), List.of());
+    }
+
     private static Refusal refusal(String name) {
         return new Refusal(Harm.values()[0], name, "brokers", "", "", "Records are lost.", "Keep it.");
     }
@@ -114,8 +157,7 @@ class ChangeReportTest {
     }
 
     private static ChangeReport report(List<String> accepted, boolean isVersioned, Path... manifests) {
-        Definition definition = new Definition(
-                String.class, CLUSTER, new Target("", ""), cluster -> Decorations.none(), new TreeMap<>(), List.of());
+        Definition definition = definition();
         ChangeReport report = new ChangeReport(accepted);
         report.add(definition, Map.of(), new Changes(List.of(ONE, TWO), List.of(), List.of()));
         report.comparedWith(definition, new ComparedFolders(List.of(manifests), isVersioned));
