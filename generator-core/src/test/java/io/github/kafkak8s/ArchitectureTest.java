@@ -45,7 +45,7 @@ class ArchitectureTest {
             yaml
             resources        model layout config yaml
             decorate         model layout check resources yaml
-            manifests        model layout config resources yaml
+            manifests        model layout config check resources yaml
             chart.template   yaml
             chart.discovery  chart.template
             chart.values     records model layout rewrite config check resources yaml chart.discovery chart.template
