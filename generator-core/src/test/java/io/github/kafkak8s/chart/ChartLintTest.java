@@ -108,6 +108,7 @@ class ChartLintTest {
             "toString",
             "toYaml",
             "trim",
+            "trimAll",
             "trimPrefix",
             "trimSuffix",
             "true",
