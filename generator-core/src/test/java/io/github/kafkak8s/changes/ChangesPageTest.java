@@ -83,9 +83,12 @@ class ChangesPageTest {
         StringBuilder text = new StringBuilder("""
                 # How changes affect a running cluster
 
-                `generate` refuses changes that lose data by accident or cut off clients. The last column shows in bold what happens if you
-                [accept such a change](plan.md#accept-a-refused-change) anyway. These results were tested with all pods stopped, so a rolling
-                update can do more harm.
+                Find your change in the first column. The column *Result* shows what happens if you edit the description and do nothing else.
+                "Refused" means that `generate` stops. You can [force a refused change](plan.md#accept-a-refused-change), and the bold text shows
+                the damage that this causes.
+
+                The tests for this page stopped all pods, made the change, and started the pods again. A rolling update mixes old and new pods,
+                and can do more harm.
 
                 The example cluster has three dedicated controllers and three brokers, each with one PersistentVolumeClaim. In *combined mode*,
                 the brokers are also the controllers.
@@ -93,7 +96,7 @@ class ChangesPageTest {
         for (Section section : Catalogue.sections()) {
             text.append("\n## ").append(section.title()).append("\n\n");
             text.append(section.note().isEmpty() ? "" : section.note() + "\n\n");
-            text.append("| Change | What to do | If you make only this change |\n|---|---|---|\n");
+            text.append("| Change | What to do | Result |\n|---|---|---|\n");
             for (Change change : section.changes()) {
                 text.append("| ")
                         .append(String.join(
@@ -116,7 +119,7 @@ class ChangesPageTest {
                     .collect(Collectors.joining(", ", "Refused: ", ""));
         }
         if (!changes.remedies().isEmpty()) {
-            return "Kubernetes rejects it without the extra steps";
+            return "A plain `kubectl apply` fails";
         }
         List<String> restarted = changes.notes().stream()
                 .filter(note -> note.matches(".* pods? restarts?\\b.*, because of .*"))
@@ -131,7 +134,7 @@ class ChangesPageTest {
     }
 
     private static String kubernetes(Change change) {
-        return change.refused().isEmpty() || between(change).refusals().isEmpty() ? "" : ". Kubernetes rejects it";
+        return change.refused().isEmpty() || between(change).refusals().isEmpty() ? "" : ". Kubernetes also rejects it";
     }
 
     private static String kafka(Fate fate) {

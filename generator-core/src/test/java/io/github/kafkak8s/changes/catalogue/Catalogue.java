@@ -49,8 +49,8 @@ public final class Catalogue {
     private static final String POOL = "Move to a new pool.";
     private static final String REBALANCE = "Add [`rebalancing(…)`](scaling.md) to move replicas to the new brokers.";
     private static final String DISKS = "To *move to a new pool*, add a `brokerPool(…)` and empty the old"
-            + " brokers with [`leaving(…)`](scaling.md). The main StatefulSet must keep one broker, and in combined mode all"
-            + " of its brokers. You can empty those brokers with `kafka-reassign-partitions.sh`, but they keep running.";
+            + " brokers with [`leaving(…)`](scaling.md). The first old broker must keep running. In combined mode, all old brokers must keep running."
+            + " To empty the old brokers that remain, use `kafka-reassign-partitions.sh`.";
 
     private Catalogue() {}
 
