@@ -240,10 +240,13 @@ class PlanTest {
         KafkaCluster external = KafkaCluster.named("shop")
                 .version(KafkaVersion.V3_9_1)
                 .coordination(ZooKeeper.external("zookeeper:2181"));
-        Map<String, String> older = Map.of(
-                "README.md",
-                "These must exist:\n\n- ZooKeeper, which answers at `zookeeper:2181`; a name without dots is a Service of the namespace `kafka`\n\n"
-                        + "kubectl create namespace kafka   # unless it exists\n");
+        Map<String, String> older = Map.of("README.md", """
+                These must exist:
+
+                - ZooKeeper, which answers at `zookeeper:2181`; a name without dots is a Service of the namespace `kafka`
+
+                kubectl create namespace kafka   # unless it exists
+                """);
 
         assertThat(AddedPrerequisites.added(older, Generator.manifests(external)))
                 .isEmpty();
