@@ -83,7 +83,7 @@ class ChangesPageTest {
         StringBuilder text = new StringBuilder("""
                 # How changes affect a running cluster
 
-                Find your change in the first column. The column *Result* shows what happens if you edit the description and do nothing else.
+                Find your change in the first column. The column *Result* shows what happens if you apply the change without following the advice.
                 "Refused" means that `generate` stops. You can [force a refused change](plan.md#accept-a-refused-change), and the bold text shows
                 the damage that this causes.
 

@@ -49,8 +49,8 @@ public final class Catalogue {
     private static final String POOL = "Move to a new pool.";
     private static final String REBALANCE = "Add [`rebalancing(…)`](scaling.md) to move replicas to the new brokers.";
     private static final String DISKS = "To *move to a new pool*, add a `brokerPool(…)` and empty the old"
-            + " brokers with [`leaving(…)`](scaling.md). The first old broker must keep running. In combined mode, all old brokers must keep running."
-            + " To empty the old brokers that remain, use `kafka-reassign-partitions.sh`.";
+            + " brokers with [`leaving(…)`](scaling.md). Some old brokers cannot be removed: the first broker, or all brokers in combined mode."
+            + " Keep them running, and empty them with `kafka-reassign-partitions.sh`. The refusal `claim-size` covers both size and StorageClass.";
 
     private Catalogue() {}
 
@@ -222,7 +222,7 @@ public final class Catalogue {
                         .advice(COPY),
                 Change.of("3 → 5 dedicated controllers", DEDICATED, COMBINED.coordination(KRaft.dedicated(5)))
                         .advice(
-                                "Turn on the [dynamic quorum](scaling.md#change-the-number-of-controllers), including its `kafka-features.sh` command. Then accept the change."),
+                                "Apply [`dynamicQuorum()`](scaling.md#change-the-number-of-controllers), and run the plan's `kafka-features.sh` command. Then accept the change."),
                 Change.of("1 → 3 dedicated controllers", COMBINED.coordination(KRaft.dedicated(1)), DEDICATED)
                         .fate(Fate.LOST)
                         .advice(COPY),
@@ -288,13 +288,16 @@ public final class Catalogue {
                 Change.of("Rename the cluster", DEDICATED, DEDICATED.name("store"))
                         .fate(Fate.LOST)
                         .advice("Keep the name."),
-                Change.of("Rename the cluster, but not its StatefulSet", NAMED, NAMED.name("store"))
+                Change.of("Rename the cluster while its StatefulSet keeps its name", NAMED, NAMED.name("store"))
                         .refused(TEMPLATE)
-                        .advice("Keep the name, or pods lose their DNS names."),
+                        .advice("Keep the name. A new name would change the pods' DNS names."),
                 Change.of("Change the namespace", DEDICATED, DEDICATED.namespace("shop"))
                         .fate(Fate.LOST)
                         .advice(COPY),
-                Change.of("Generate the Namespace", DEDICATED, DEDICATED.namespace(Namespace.created("kafka")))
+                Change.of(
+                                "Switch to `Namespace.created(…)`",
+                                DEDICATED,
+                                DEDICATED.namespace(Namespace.created("kafka")))
                         .advice("Apply it. From now on, `kubectl delete -k` also deletes all claims."),
                 brokers("Rename the broker StatefulSet", DEDICATED, b -> b.name("kafka"))
                         .fate(Fate.LOST)
