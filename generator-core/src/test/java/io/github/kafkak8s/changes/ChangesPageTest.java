@@ -83,9 +83,9 @@ class ChangesPageTest {
         StringBuilder text = new StringBuilder("""
                 # How changes affect a running cluster
 
-                Find your change in the first column. The column *Result* shows what happens if you apply the change without following the advice.
-                "Refused" means that `generate` stops. You can [force a refused change](plan.md#accept-a-refused-change), and the bold text shows
-                the damage that this causes.
+                Find your change in the first column. The column *Result* shows what happens if you make only that change.
+                "Refused" means that `generate` stops. To "accept" a refused change, [list it in `acceptedChanges`](plan.md#accept-a-refused-change). Bold text shows
+                the damage if you force the change into Kubernetes.
 
                 The tests for this page stopped all pods, made the change, and started the pods again. A rolling update mixes old and new pods,
                 and can do more harm.

@@ -49,8 +49,8 @@ public final class Catalogue {
     private static final String POOL = "Move to a new pool.";
     private static final String REBALANCE = "Add [`rebalancing(…)`](scaling.md) to move replicas to the new brokers.";
     private static final String DISKS = "To *move to a new pool*, add a `brokerPool(…)` and empty the old"
-            + " brokers with [`leaving(…)`](scaling.md). Some old brokers cannot be removed: the first broker, or all brokers in combined mode."
-            + " Keep them running, and empty them with `kafka-reassign-partitions.sh`. The refusal `claim-size` covers both size and StorageClass.";
+            + " brokers with [`leaving(…)`](scaling.md). You can never remove the first old broker. In combined mode, you cannot remove any old broker."
+            + " Keep such brokers running, and empty them with `kafka-reassign-partitions.sh`. The refusal `claim-size` covers both size and StorageClass.";
 
     private Catalogue() {}
 
@@ -95,7 +95,7 @@ public final class Catalogue {
                         DEDICATED,
                         DEDICATED.metrics(Metrics.jmxSidecar(Image.of("registry.example.com/jmx-exporter:1.6.0")))),
                 brokers(
-                        "Require one node per broker",
+                        "Force brokers onto separate Kubernetes nodes",
                         DEDICATED,
                         b -> b.placement(Placement.separate(Topology.HOST).spread(Topology.ZONE))),
                 brokers(
@@ -264,12 +264,15 @@ public final class Catalogue {
                         .advice("First list both subjects in `superUsers(…)`."),
                 Change.of("Turn off TLS", secured, DEDICATED).advice("Apply the three steps in reverse order."),
                 Change.of(
-                                "Allow only another namespace",
+                                "Allow a different namespace instead of the cluster's own",
                                 DEDICATED,
                                 DEDICATED.listeners(client.peers(NetworkPeer.namespace("shop"))))
                         .advice("To keep existing clients, add `NetworkPeer.ownNamespace()`."),
                 Change.of("Allow all namespaces", DEDICATED, DEDICATED.listeners(client.anyPeer())),
-                Change.of("Create NetworkPolicies", DEDICATED.networking(n -> n.networkPolicies(false)), DEDICATED)
+                Change.of(
+                                "Turn NetworkPolicies back on",
+                                DEDICATED.networking(n -> n.networkPolicies(false)),
+                                DEDICATED)
                         .advice("List the clients in [`peers(…)`](listeners.md), or use `anyPeer()`."),
                 Change.of(
                                 "Remove a listener",
