@@ -146,7 +146,7 @@ class ChangeReportTest {
     }
 
     private static Refusal refusal(String name) {
-        return new Refusal(Harm.values()[0], name, "brokers", "", "", "Records are lost.", "Keep it.");
+        return new Refusal(Harm.COORDINATION, name, "brokers", "", "", "Records are lost.", "Keep it.");
     }
 
     private Path generated(String folder) {
