@@ -51,7 +51,7 @@ class ArchitectureTest {
             chart.values     records model layout rewrite config check resources yaml chart.discovery chart.template
             chart.frame      model layout facts config check resources yaml chart.discovery chart.values
             chart            model layout config resources yaml chart.template chart.discovery chart.values chart.frame
-            changes          model layout facts check yaml
+            changes          records model layout facts check yaml
             plan             layout facts yaml changes
             takeover         records model layout check yaml
             output           model layout

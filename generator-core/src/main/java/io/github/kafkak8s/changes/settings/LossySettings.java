@@ -1,5 +1,7 @@
 package io.github.kafkak8s.changes.settings;
 
+import static io.github.kafkak8s.records.Spelling.count;
+
 import io.github.kafkak8s.changes.finding.Effect;
 import io.github.kafkak8s.changes.finding.Findings;
 import io.github.kafkak8s.changes.running.RunningCluster;
@@ -95,10 +97,6 @@ final class LossySettings {
         return minutes % 1440 == 0 && minutes > 1440
                 ? minutes / 1440 + " days"
                 : minutes % 60 == 0 && minutes > 60 ? minutes / 60 + " hours" : count(minutes, "minute");
-    }
-
-    private static String count(long number, String unit) {
-        return number + " " + unit + (number == 1 ? "" : "s");
     }
 
     private static boolean isAdded(String policy, Map<String, String> old, Map<String, String> now) {
