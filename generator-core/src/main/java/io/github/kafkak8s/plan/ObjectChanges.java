@@ -4,13 +4,14 @@ import io.github.kafkak8s.changes.finding.Effect;
 import io.github.kafkak8s.changes.objects.ImmutableFields;
 import io.github.kafkak8s.changes.running.RenderedObjects;
 import io.github.kafkak8s.changes.running.RunningCluster;
+import io.github.kafkak8s.changes.running.RunningSet;
 import io.github.kafkak8s.layout.Labels;
 import io.github.kafkak8s.yaml.Part;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.IntStream;
 
 /** What Kubernetes does with each object that differs. */
 final class ObjectChanges {
@@ -23,6 +24,7 @@ final class ObjectChanges {
     static List<ObjectChange> between(RenderedObjects before, RenderedObjects after) {
         Set<RenderedObjects.Id> all = new TreeSet<>(before.byId().keySet());
         all.addAll(after.byId().keySet());
+        Set<String> claims = runningClaims(before);
         List<ObjectChange> changes = new ArrayList<>();
         for (RenderedObjects.Id id : all) {
             Part was = before.byId().get(id);
@@ -31,7 +33,7 @@ final class ObjectChanges {
                 changes.add(new ObjectChange(
                         Effect.DYNAMIC,
                         id,
-                        isRunningClaim(id, before)
+                        id.kind().equals("PersistentVolumeClaim") && claims.contains(id.namespace() + "/" + id.name())
                                 ? "already exists, keeps its data, and becomes part of the manifests"
                                 : "is new"));
             } else if (is == null) {
@@ -44,13 +46,15 @@ final class ObjectChanges {
         return changes;
     }
 
-    /** Whether a StatefulSet has created it for one of its pods. */
-    private static boolean isRunningClaim(RenderedObjects.Id id, RenderedObjects before) {
-        return id.kind().equals("PersistentVolumeClaim")
-                && RunningCluster.of(before).sets().values().stream()
-                        .filter(set -> set.namespace().equals(id.namespace()))
-                        .anyMatch(set -> IntStream.range(0, set.pods())
-                                .anyMatch(ordinal -> set.claims(ordinal).contains(id.name())));
+    /** The claims that StatefulSets have created for their pods, as {@code namespace/name}. */
+    private static Set<String> runningClaims(RenderedObjects before) {
+        Set<String> claims = new HashSet<>();
+        for (RunningSet set : RunningCluster.of(before).sets().values()) {
+            for (int ordinal = 0; ordinal < set.pods(); ordinal++) {
+                set.claims(ordinal).forEach(claim -> claims.add(set.namespace() + "/" + claim));
+            }
+        }
+        return claims;
     }
 
     private static String stops(RenderedObjects.Id id, Part removed) {
