@@ -263,16 +263,20 @@ public final class OutputFolder {
         return all;
     }
 
-    /** Texts of these files, as far as they exist, with the line ends that they have in Git, also where Windows changed them. */
+    /** Texts of these files, as far as they exist. */
     private SortedMap<String, String> texts(Set<String> names) throws IOException {
         SortedMap<String, String> present = new TreeMap<>();
         for (String name : names) {
             Path file = path.resolve(name);
             if (Files.isRegularFile(file)) {
-                String text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
-                present.put(name, text.replace("\r\n", "\n"));
+                present.put(name, text(file));
             }
         }
         return present;
+    }
+
+    /** With the line ends that the file has in Git, also where Windows changed them. */
+    static String text(Path file) throws IOException {
+        return new String(Files.readAllBytes(file), StandardCharsets.UTF_8).replace("\r\n", "\n");
     }
 }

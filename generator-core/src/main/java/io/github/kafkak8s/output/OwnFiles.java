@@ -2,7 +2,6 @@ package io.github.kafkak8s.output;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -49,8 +48,6 @@ final class OwnFiles {
     }
 
     private static String text(Path file) throws IOException {
-        return Files.isRegularFile(file)
-                ? new String(Files.readAllBytes(file), StandardCharsets.UTF_8).replace("\r\n", "\n")
-                : "";
+        return Files.isRegularFile(file) ? OutputFolder.text(file) : "";
     }
 }
