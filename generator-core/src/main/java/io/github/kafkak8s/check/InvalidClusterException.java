@@ -1,6 +1,7 @@
 package io.github.kafkak8s.check;
 
 import io.github.kafkak8s.model.KafkaCluster;
+import io.github.kafkak8s.records.Spelling;
 import java.util.List;
 
 /** Thrown where a description with problems is to be rendered. The message lists all of them. */
@@ -21,8 +22,7 @@ public final class InvalidClusterException extends IllegalArgumentException {
 
     /** A heading with the number of problems, and one indented line for each. */
     public static String report(String title, List<Problem> problems) {
-        StringBuilder text =
-                new StringBuilder(title + ": " + problems.size() + (problems.size() == 1 ? " problem" : " problems"));
+        StringBuilder text = new StringBuilder(title + ": " + Spelling.count(problems.size(), "problem"));
         problems.forEach(problem -> text.append("\n  ").append(problem));
         return text.toString();
     }

@@ -10,6 +10,7 @@ import io.github.kafkak8s.changes.running.RunningCluster;
 import io.github.kafkak8s.changes.running.RunningSet;
 import io.github.kafkak8s.facts.Harm;
 import io.github.kafkak8s.layout.Labels;
+import io.github.kafkak8s.records.Spelling;
 import io.github.kafkak8s.yaml.Part;
 import java.util.List;
 import java.util.Optional;
@@ -231,7 +232,7 @@ public final class RemovedSets {
                 Harm.REMOVED,
                 set.name(),
                 set.path(),
-                set.name() + " with " + set.pods() + (set.pods() == 1 ? " pod" : " pods"),
+                set.name() + " with " + Spelling.count(set.pods(), "pod"),
                 "nothing",
                 Replicas.LOST,
                 Replicas.moveFrom(set, 0));
