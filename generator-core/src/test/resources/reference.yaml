@@ -9,6 +9,7 @@ cluster.md:
     Namespace: [Namespace]
     Versions: [KafkaVersion, KubernetesVersion]
     DNS names and NetworkPolicies: [Networking]
+    Switches in the chart: [ChartSwitch]
     Sizes: [Size]
     CPU: [Cpu]
   parts: [CheckReturnValue, SmallProfile]

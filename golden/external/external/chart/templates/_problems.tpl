@@ -151,6 +151,10 @@ image.tag: latest can change between two pods of one cluster. Use a version tag 
 image.repository: {{ .Values.image.repository }} contains a different program than these pods run. Use an image of the right program
 {{- end }}
 {{- with .Values.controller }}
+{{- /* Selectors that do not mention Kafka may be meant for other pods. The notes warn of those. */}}
+{{- if and (toJson (.affinity).podAntiAffinity | regexMatch `"(cp-)?kafka"`) (include "kafka-k8s.external.missesOwnPods" (list $ . "controller")) }}
+controller.affinity.podAntiAffinity: replaces the chart's own rule, but selects none of the controller pods, so they could share a node. Remove it, and set controller.podAntiAffinity to required or preferred. If you mean other pods, set controller.podAntiAffinity to none
+{{- end }}
 {{- $limit := toString .resources.limits.memory }}
 {{- $memory := include "kafka-k8s.external.bytes" $limit | int64 }}
 {{- with .resources.requests.memory }}
@@ -182,6 +186,10 @@ controller.resources.limits.cpu: {{ .resources.limits.cpu }} is less than the re
 {{- end }}
 {{- end }}
 {{- with .Values }}
+{{- /* Selectors that do not mention Kafka may be meant for other pods. The notes warn of those. */}}
+{{- if and (toJson (.affinity).podAntiAffinity | regexMatch `"(cp-)?kafka"`) (include "kafka-k8s.external.missesOwnPods" (list $ . "broker")) }}
+affinity.podAntiAffinity: replaces the chart's own rule, but selects none of the broker pods, so they could share a node. Remove it, and set podAntiAffinity to required or preferred. If you mean other pods, set podAntiAffinity to none
+{{- end }}
 {{- $limit := toString .resources.limits.memory }}
 {{- $memory := include "kafka-k8s.external.bytes" $limit | int64 }}
 {{- with .resources.requests.memory }}

@@ -79,7 +79,7 @@
 {{- /* The name of a Job, whose template is immutable. Each revision has its own, so that a failed one runs again. Argument: the root, "topics" or "replicas". */}}
 {{- define "kafka-k8s.external.job" -}}
 {{- with first . }}
-{{- include "kafka-k8s.external.fullname" . }}-{{ last $ }}-{{ printf "%s %s %d 60b7d09f9662" (toJson .Values) .Chart.Version .Release.Revision | sha256sum | trunc 8 }}
+{{- include "kafka-k8s.external.fullname" . }}-{{ last $ }}-{{ printf "%s %s %d a904fc0925a4" (toJson .Values) .Chart.Version .Release.Revision | sha256sum | trunc 8 }}
 {{- end }}
 {{- end }}
 

@@ -73,21 +73,6 @@ Argument: the root, a section with className. */}}
 {{- $global.storageClass | default (last .).className | default $global.defaultStorageClass | default "" }}
 {{- end }}
 
-{{- /* Affinity of pods: each part of the value replaces that of the chart, or removes it if it is empty. Argument: the chart's as YAML, the value. */}}
-{{- define "kafka-k8s.payments.affinity" -}}
-{{- $affinity := (first . | fromYaml).affinity | default dict }}
-{{- range $part, $rules := last . }}
-{{- $affinity = omit $affinity $part }}
-{{- if $rules }}
-{{- $_ := set $affinity $part $rules }}
-{{- end }}
-{{- end }}
-{{- with $affinity -}}
-affinity:
-  {{- toYaml . | nindent 2 }}
-{{- end }}
-{{- end }}
-
 {{- /* Bytes of a quantity such as 8Gi or 1.5Gi, which the API server returns in thousandths if it has such; or of a number, which may be 1e+09 for Helm. */}}
 {{- define "kafka-k8s.payments.bytes" -}}
 {{- $units := dict "m" 0.001 "" 1 "Ki" 1024 "Mi" 1048576 "Gi" 1073741824 "Ti" 1099511627776 "Pi" 1125899906842624 "k" 1000 "M" 1000000 "G" 1000000000 "T" 1000000000000 "P" 1000000000000000 }}

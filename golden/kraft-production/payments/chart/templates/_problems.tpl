@@ -132,6 +132,10 @@ metrics.image.tag: latest can change between two pods of one cluster. Use a vers
 metrics.image.repository: {{ .Values.metrics.image.repository }} contains a different program than these pods run. Use an image of the right program
 {{- end }}
 {{- with .Values.controller }}
+{{- /* Selectors that do not mention Kafka may be meant for other pods. The notes warn of those. */}}
+{{- if and (toJson (.affinity).podAntiAffinity | regexMatch `"(cp-)?kafka"`) (include "kafka-k8s.payments.missesOwnPods" (list $ . "controller")) }}
+controller.affinity.podAntiAffinity: replaces the chart's own rule, but selects none of the controller pods, so they could share a node. Remove it, and set controller.podAntiAffinity to required or preferred. If you mean other pods, set controller.podAntiAffinity to none
+{{- end }}
 {{- $limit := toString .resources.limits.memory }}
 {{- $memory := include "kafka-k8s.payments.bytes" $limit | int64 }}
 {{- with .resources.requests.memory }}
@@ -163,6 +167,10 @@ controller.resources.limits.cpu: {{ .resources.limits.cpu }} is less than the re
 {{- end }}
 {{- end }}
 {{- with .Values }}
+{{- /* Selectors that do not mention Kafka may be meant for other pods. The notes warn of those. */}}
+{{- if and (toJson (.affinity).podAntiAffinity | regexMatch `"(cp-)?kafka"`) (include "kafka-k8s.payments.missesOwnPods" (list $ . "broker")) }}
+affinity.podAntiAffinity: replaces the chart's own rule, but selects none of the broker pods, so they could share a node. Remove it, and set podAntiAffinity to required or preferred. If you mean other pods, set podAntiAffinity to none
+{{- end }}
 {{- $limit := toString .resources.limits.memory }}
 {{- $memory := include "kafka-k8s.payments.bytes" $limit | int64 }}
 {{- with .resources.requests.memory }}

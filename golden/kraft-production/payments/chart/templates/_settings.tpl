@@ -89,8 +89,9 @@
 {{ $path }}.remote.log.storage.system.enable: does not work without remote.log.storage.manager.class.name, the class that stores segments. Set that class
 {{- end }}
 {{- $listener := get $all "remote.log.metadata.manager.listener.name" | trim | upper }}
-{{- if and (hasKey $own "remote.log.metadata.manager.listener.name") (not (has $listener (list "REPLICATION" "CLIENT"))) }}
-{{ $path }}.remote.log.metadata.manager.listener.name: {{ printf "%q" $listener }} is not a listener of the brokers, so they would not start. Remove the setting, or use one of REPLICATION, CLIENT
+{{- $listeners := list "REPLICATION" "CLIENT" }}
+{{- if and (hasKey $own "remote.log.metadata.manager.listener.name") (not (has $listener $listeners)) }}
+{{ $path }}.remote.log.metadata.manager.listener.name: {{ printf "%q" $listener }} is not a listener of the brokers, so they would not start. Remove the setting, or use one of {{ join ", " $listeners }}
 {{- end }}
 {{- range $pair := list (list "log.local.retention.bytes" "log.retention.bytes" (get $all "log.retention.bytes")) (list "log.local.retention.ms" "log.retention.ms" (include "kafka-k8s.payments.retentionMillis" $all)) }}
 {{- if include "kafka-k8s.payments.keepsMore" (list (get $all (first $pair)) (last $pair)) }}
@@ -177,7 +178,8 @@ config.{{ $key }}: {{ $name }} is a plugin that {{ $pods }} also load. They do n
 {{- $manager := get $given "remote.log.metadata.manager.class.name" | default "org.apache.kafka.server.log.remote.metadata.storage.TopicBasedRemoteLogMetadataManager" | trim }}
 {{- if and (eq (get $given "remote.log.storage.system.enable") "true") (eq $manager "org.apache.kafka.server.log.remote.metadata.storage.TopicBasedRemoteLogMetadataManager") }}
 {{- $prefix := get $given "remote.log.metadata.manager.impl.prefix" | default "rlmm.config." }}
-{{- $derived = dict "remote.log.metadata.manager.listener.name" "REPLICATION" }}
+{{- $listener := "REPLICATION" }}
+{{- $derived = dict "remote.log.metadata.manager.listener.name" $listener }}
 {{- $brokers := int $root.Values.replicaCount }}
 {{- if lt $brokers 3 }}
 {{- $_ := toString $brokers | set $derived (print $prefix "remote.log.metadata.topic.replication.factor") }}

@@ -79,7 +79,7 @@
 {{- /* The name of a Job, whose template is immutable. Each revision has its own, so that a failed one runs again. Argument: the root, "topics" or "replicas". */}}
 {{- define "kafka-k8s.payments.job" -}}
 {{- with first . }}
-{{- include "kafka-k8s.payments.fullname" . }}-{{ last $ }}-{{ printf "%s %s %d 579b7ce2f3f5" (toJson .Values) .Chart.Version .Release.Revision | sha256sum | trunc 8 }}
+{{- include "kafka-k8s.payments.fullname" . }}-{{ last $ }}-{{ printf "%s %s %d 38b81326ff5d" (toJson .Values) .Chart.Version .Release.Revision | sha256sum | trunc 8 }}
 {{- end }}
 {{- end }}
 

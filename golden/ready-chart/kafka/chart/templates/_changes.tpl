@@ -82,6 +82,23 @@ after by name, each with the files of its pods, their static volumes, NetworkPol
 {{- end }}
 {{- if and $old.broker (lt (int $new.replicas) (int $old.replicas)) }}
 {{- $instead := "First move the replicas to the remaining brokers" }}
+{{- if eq "broker" (get $rendered.set.metadata.labels "app.kubernetes.io/component") }}
+{{- $count := sub $old.replicas $new.replicas }}
+{{- $instead = printf "First keep %sreplicaCount at %d, and set %sleavingBrokers to %d and %srebalancing to 50Mi, so that a Job moves the replicas" $values (int $old.replicas) $values $count $values }}
+{{- $factor := get (include "kafka-k8s.kafka.properties" $running.files | fromJson) "default.replication.factor" | default "1" | int }}
+{{- $brokers := 0 }}
+{{- range $.after }}
+{{- $others := include "kafka-k8s.kafka.facts" . | fromJson }}
+{{- if $others.broker }}{{ $brokers = add $brokers $others.replicas }}{{ end }}
+{{- end }}
+{{- if lt (int $brokers) $factor }}
+{{- $instead = printf "Keep at least %d brokers, because the replication factor is %d. To use fewer brokers, first reduce the replication factor of all topics with kafka-reassign-partitions.sh" $factor $factor }}
+{{- end }}
+{{- end }}
+{{- $stayed := dig "ids" list ($.emptied | default dict) | len | sub $old.replicas }}
+{{- if and $.root.Values.leavingBrokers (gt $stayed (sub $new.replicas $.root.Values.leavingBrokers)) }}
+{{- $refused = append $refused (printf "%s: after this scale-down, %sleavingBrokers=%d would move the replicas off even more brokers. Set it to 0" $name $values (int64 $.root.Values.leavingBrokers)) }}
+{{- end }}
 {{- with include "kafka-k8s.kafka.held" (list $.emptied $old $new.replicas $release.Namespace $instead) }}
 {{- /* Accepted for this number only: values of an upgrade stay for the next. */}}
 {{- $harms = append $harms (list "fewer-brokers" $name (printf "would scale down from %d to %d brokers. The replicas on the removed brokers would be lost, and some partitions may have no other replica. %s" (int $old.replicas) (int $new.replicas) .) (printf ":%d" (int $new.replicas))) }}

@@ -26,6 +26,9 @@ counts. Argument: the indentation, maps.
 
 {{- /* Names of the StatefulSets, each in a line. */}}
 {{- define "kafka-k8s.kafka.statefulSets" }}
+{{- if .Values.controller.enabled }}
+{{ include "kafka-k8s.kafka.fullname" . }}-controller
+{{- end }}
 {{ include "kafka-k8s.kafka.fullname" . }}-broker
 {{- end }}
 
@@ -72,21 +75,6 @@ Argument: the root, a section with className. */}}
 {{- $global.storageClass | default (last .).className | default $global.defaultStorageClass | default "" }}
 {{- end }}
 
-{{- /* Affinity of pods: each part of the value replaces that of the chart, or removes it if it is empty. Argument: the chart's as YAML, the value. */}}
-{{- define "kafka-k8s.kafka.affinity" -}}
-{{- $affinity := (first . | fromYaml).affinity | default dict }}
-{{- range $part, $rules := last . }}
-{{- $affinity = omit $affinity $part }}
-{{- if $rules }}
-{{- $_ := set $affinity $part $rules }}
-{{- end }}
-{{- end }}
-{{- with $affinity -}}
-affinity:
-  {{- toYaml . | nindent 2 }}
-{{- end }}
-{{- end }}
-
 {{- /* Bytes of a quantity such as 8Gi or 1.5Gi, which the API server returns in thousandths if it has such; or of a number, which may be 1e+09 for Helm. */}}
 {{- define "kafka-k8s.kafka.bytes" -}}
 {{- $units := dict "m" 0.001 "" 1 "Ki" 1024 "Mi" 1048576 "Gi" 1073741824 "Ti" 1099511627776 "Pi" 1125899906842624 "k" 1000 "M" 1000000 "G" 1000000000 "T" 1000000000000 "P" 1000000000000000 }}
@@ -99,6 +87,19 @@ affinity:
 {{- ternary (toString . | trimSuffix "m" | int64) (mulf . 1000 | int64) (toString . | hasSuffix "m") }}
 {{- end }}
 
+{{- /* CPU limit of controllers, ZooKeeper servers and pools: their own, else that of the brokers, but no less than the request.
+Argument: the root, the own limit, the request. */}}
+{{- define "kafka-k8s.kafka.cpuLimit" -}}
+{{- $request := last . }}
+{{- if index . 1 }}
+{{- index . 1 }}
+{{- else }}
+{{- with (first .).Values.resources.limits.cpu }}
+{{- ternary $request . (gt (include "kafka-k8s.kafka.millis" $request | int64) (include "kafka-k8s.kafka.millis" . | int64)) }}
+{{- end }}
+{{- end }}
+{{- end }}
+
 {{- /* Java heap in mebibytes: as given, else so many percent of the memory, at most 6 GiB. Argument: a section with resources, percent. */}}
 {{- define "kafka-k8s.kafka.heap" -}}
 {{- $section := first . }}
@@ -108,6 +109,27 @@ affinity:
 {{- $memory := div (include "kafka-k8s.kafka.bytes" $section.resources.limits.memory | int64) 1048576 }}
 {{- min 6144 (div (mul $memory (index . 1)) 100) | max 1 }}
 {{- end }}
+{{- end }}
+
+{{- /* The ranges of addresses among the peers of a listener, as JSON. */}}
+{{- define "kafka-k8s.kafka.sourceRanges" -}}
+{{- $ranges := list }}
+{{- range . }}
+{{- with .ipBlock }}
+{{- $ranges = append $ranges .cidr }}
+{{- end }}
+{{- end }}
+{{- toJson $ranges }}
+{{- end }}
+
+{{- /* A host and the colon before its port: an IPv6 address has brackets there. */}}
+{{- define "kafka-k8s.kafka.beforePort" -}}
+{{- contains ":" . | ternary (print "[" . "]") . }}:
+{{- end }}
+
+{{- /* Whom no ACL limits: the cluster itself, then administrators. */}}
+{{- define "kafka-k8s.kafka.superUsers" -}}
+User:{{ if .Values.tls.existingSecret }}{{ .Values.tls.subject }}{{ else }}CN={{ include "kafka-k8s.kafka.fullname" . }},OU={{ .Release.Namespace }}{{ end }}{{ range .Values.superUsers }};User:{{ . | replace "\\" "\\\\" }}{{ end }}
 {{- end }}
 
 {{- /* Kafka's cluster id: follows from namespace and name, so it never changes between two renders. */}}
@@ -123,7 +145,7 @@ affinity:
 {{- /* A replication factor: as configured, else 3 or as many as there are brokers. Argument: the root and the key. */}}
 {{- define "kafka-k8s.kafka.replicationFactor" -}}
 {{- $root := first . }}
-{{- get (include "kafka-k8s.kafka.config" $root | fromJson) (index . 1) | default 3 }}
+{{- get (include "kafka-k8s.kafka.config" $root | fromJson) (index . 1) | default (min 3 (int $root.Values.replicaCount)) }}
 {{- end }}
 
 {{- /* A whole number in a text as Kafka reads it, where Helm takes 010 for octal; 0 for any other text. */}}
@@ -142,4 +164,104 @@ affinity:
 {{- define "kafka-k8s.kafka.settings" -}}
 {{- $settings := include "kafka-k8s.kafka.tieredStorage" . | fromJson | merge (include "kafka-k8s.kafka.config" . | fromJson) }}
 {{- omit $settings "default.replication.factor" "log.dirs" "min.insync.replicas" "offsets.topic.replication.factor" "share.coordinator.state.topic.min.isr" "share.coordinator.state.topic.replication.factor" "transaction.state.log.min.isr" "transaction.state.log.replication.factor" "zookeeper.connection.timeout.ms" | toJson }}
+{{- end }}
+
+{{- /* The settings that controllers have, too, as JSON: no plugins of brokers, and nothing that only brokers read. With tiered storage, controllers check topics against the rest. */}}
+{{- define "kafka-k8s.kafka.controller.settings" -}}
+{{- $settings := omit (include "kafka-k8s.kafka.config" . | fromJson) "default.replication.factor" "log.dirs" "min.insync.replicas" "offsets.topic.replication.factor" "share.coordinator.state.topic.min.isr" "share.coordinator.state.topic.replication.factor" "transaction.state.log.min.isr" "transaction.state.log.replication.factor" "zookeeper.connection.timeout.ms"
+    "group.consumer.assignors"
+    "group.share.assignors"
+    "group.share.dlq.manager.class.name"
+    "group.share.persister.class.name"
+    "group.streams.assignors"
+    "group.streams.topology.description.plugin.class"
+    "kafka.metrics.reporters"
+    "metric.reporters"
+    "remote.log.metadata.manager.class.name"
+    "remote.log.metadata.manager.class.path"
+    "remote.log.storage.manager.class.name"
+    "remote.log.storage.manager.class.path"
+    "replica.selector.class"
+    "sasl.client.callback.handler.class"
+    "sasl.login.callback.handler.class"
+    "sasl.login.class"
+    "sasl.oauthbearer.jwt.retriever.class"
+    "sasl.oauthbearer.jwt.validator.class"
+    "sasl.server.callback.handler.class" }}
+{{- if not (hasKey $settings "remote.log.storage.system.enable") }}
+{{- $settings = omit $settings
+    "auto.create.topics.enable"
+    "background.threads"
+    "compression.gzip.level"
+    "compression.lz4.level"
+    "compression.type"
+    "compression.zstd.level"
+    "fetch.max.bytes"
+    "group.initial.rebalance.delay.ms"
+    "group.max.session.timeout.ms"
+    "group.max.size"
+    "group.min.session.timeout.ms"
+    "log.cleaner.backoff.ms"
+    "log.cleaner.dedupe.buffer.size"
+    "log.cleaner.delete.retention.ms"
+    "log.cleaner.enable"
+    "log.cleaner.io.buffer.load.factor"
+    "log.cleaner.io.buffer.size"
+    "log.cleaner.io.max.bytes.per.second"
+    "log.cleaner.min.cleanable.ratio"
+    "log.cleaner.threads"
+    "log.cleanup.policy"
+    "log.flush.interval.messages"
+    "log.flush.interval.ms"
+    "log.flush.offset.checkpoint.interval.ms"
+    "log.flush.scheduler.interval.ms"
+    "log.flush.start.offset.checkpoint.interval.ms"
+    "log.index.interval.bytes"
+    "log.index.size.max.bytes"
+    "log.message.timestamp.after.max.ms"
+    "log.message.timestamp.before.max.ms"
+    "log.message.timestamp.difference.max.ms"
+    "log.message.timestamp.type"
+    "log.preallocate"
+    "log.retention.bytes"
+    "log.retention.check.interval.ms"
+    "log.retention.hours"
+    "log.retention.minutes"
+    "log.retention.ms"
+    "log.roll.hours"
+    "log.roll.jitter.hours"
+    "log.roll.jitter.ms"
+    "log.roll.ms"
+    "log.segment.bytes"
+    "log.segment.delete.delay.ms"
+    "max.incremental.fetch.session.cache.slots"
+    "message.max.bytes"
+    "num.recovery.threads.per.data.dir"
+    "num.replica.alter.log.dirs.threads"
+    "num.replica.fetchers"
+    "offset.metadata.max.bytes"
+    "offsets.commit.required.acks"
+    "offsets.commit.timeout.ms"
+    "offsets.load.buffer.size"
+    "offsets.retention.check.interval.ms"
+    "offsets.retention.minutes"
+    "offsets.topic.compression.codec"
+    "offsets.topic.num.partitions"
+    "offsets.topic.segment.bytes"
+    "producer.id.expiration.ms"
+    "replica.fetch.backoff.ms"
+    "replica.fetch.max.bytes"
+    "replica.fetch.min.bytes"
+    "replica.fetch.response.max.bytes"
+    "replica.fetch.wait.max.ms"
+    "replica.high.watermark.checkpoint.interval.ms"
+    "replica.lag.time.max.ms"
+    "replica.socket.receive.buffer.bytes"
+    "replica.socket.timeout.ms"
+    "transaction.max.timeout.ms"
+    "transaction.state.log.num.partitions"
+    "transaction.state.log.segment.bytes"
+    "transactional.id.expiration.ms" }}
+{{- end }}
+{{- toJson $settings }}
 {{- end }}

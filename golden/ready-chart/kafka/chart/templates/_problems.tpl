@@ -5,6 +5,7 @@
 {{- range .valueProblems }}
 {{ . }}
 {{- end }}
+{{- include "kafka-k8s.kafka.switchProblems" . }}
 {{- if hasPrefix "svc." .Values.clusterDomain }}
 clusterDomain: begins with svc, which Service names already contain, so pods could not find each other. Remove the leading "svc."
 {{- end }}
@@ -34,7 +35,7 @@ enabled: false works only in an umbrella chart. Here, Helm would still install e
 {{- end }}
 {{ $source }}: {{ printf "%q" $name }} has {{ len $name }} characters, so the names derived from it would be too long. Use at most {{ $longest }}{{ $way }}
 {{- end }}
-{{- $count := 3 }}
+{{- $count := int $root.Values.replicaCount }}
 {{- range $key := list "default.replication.factor" "offsets.topic.replication.factor" "transaction.state.log.replication.factor" "share.coordinator.state.topic.replication.factor" }}
 {{- $text := include "kafka-k8s.kafka.replicationFactor" (list $ $key) }}
 {{- $factor := include "kafka-k8s.kafka.whole" $text | int }}
@@ -65,6 +66,9 @@ image.repository: {{ .Values.image.repository }} does not have Kafka in the dire
 {{- if and (eq (get $config "remote.log.storage.system.enable") "true") (gt (get $config $copies | include "kafka-k8s.kafka.whole" | int) $count) }}
 config.{{ $copies }}: {{ get $config $copies }} exceeds the number of brokers, {{ $count }}, so Kafka cannot create the topic that lists remote segments. Use at most {{ $count }}, or remove it
 {{- end }}
+{{- if and .Values.controller.enabled (get (.Values.env | default dict) "CLASSPATH" | default "" | trim) (regexMatch "(^|/)apache/kafka$" $.Values.image.repository) }}
+{{- include "kafka-k8s.kafka.pluginProblems" (list "controllers" (include "kafka-k8s.kafka.controller.settings" . | fromJson)) }}
+{{- end }}
 {{- include "kafka-k8s.kafka.capacityProblems" (list . "config" $config $root.Values.storage.size) }}
 {{- include "kafka-k8s.kafka.topicProblems" . }}
 {{- range $path, $texts := dict "config" $config "env" (.Values.env | default dict) }}
@@ -83,7 +87,8 @@ env.{{ $name }}: sets the heap of every JVM of the pod, regardless of the memory
 env.{{ $name }}: chooses a garbage collector for every JVM of the pod. The probes use a different collector, and would fail. Use garbageCollector in the description instead
 {{- end }}
 {{- end }}
-{{- range $path, $annotations := dict "commonAnnotations" .Values.commonAnnotations "podAnnotations" .Values.podAnnotations "service.annotations" .Values.service.annotations "serviceAccount.annotations" .Values.serviceAccount.annotations }}
+{{- $ofBalancers := ternary .Values.externalAccess.annotations dict (and .Values.externalAccess.enabled (eq .Values.externalAccess.type "LoadBalancer")) }}
+{{- range $path, $annotations := dict "externalAccess.annotations" $ofBalancers "commonAnnotations" .Values.commonAnnotations "podAnnotations" .Values.podAnnotations "service.annotations" .Values.service.annotations "serviceAccount.annotations" .Values.serviceAccount.annotations }}
 {{- $bytes := 0 }}
 {{- range $key, $text := $annotations }}
 {{- $bytes = add $bytes (len $key) (len $text) }}
@@ -95,7 +100,7 @@ env.{{ $name }}: chooses a garbage collector for every JVM of the pod. The probe
 {{ $path }}: contain {{ $bytes }} bytes, but Kubernetes allows at most 262144 per object. Shorten or remove annotations
 {{- end }}
 {{- end }}
-{{- range $pair := list (list "podLabels" .Values.podLabels .Values.commonLabels) (list "service.annotations" .Values.service.annotations .Values.commonAnnotations) (list "serviceAccount.annotations" .Values.serviceAccount.annotations .Values.commonAnnotations) }}
+{{- range $pair := list (list "externalAccess.annotations" $ofBalancers .Values.commonAnnotations) (list "podLabels" .Values.podLabels .Values.commonLabels) (list "service.annotations" .Values.service.annotations .Values.commonAnnotations) (list "serviceAccount.annotations" .Values.serviceAccount.annotations .Values.commonAnnotations) }}
 {{- range $key, $value := index $pair 1 }}
 {{- if hasKey (index $pair 2 | default dict) $key }}
 {{ first $pair }}: {{ $key }} is already set for all objects, in commonLabels or commonAnnotations. Set it in only one place
@@ -122,7 +127,58 @@ image.tag: latest can change between two pods of one cluster. Use a version tag 
 {{- if regexMatch "(^|/)((cp-)?zookeeper|kafka-native)$" .Values.image.repository }}
 image.repository: {{ .Values.image.repository }} contains a different program than these pods run. Use an image of the right program
 {{- end }}
+{{- if and (eq .Values.metrics.image.tag "latest") (not .Values.metrics.image.digest) }}
+metrics.image.tag: latest can change between two pods of one cluster. Use a version tag or a digest
+{{- end }}
+{{- if regexMatch "(^|/)((cp-)?zookeeper|kafka-native)$" .Values.metrics.image.repository }}
+metrics.image.repository: {{ .Values.metrics.image.repository }} contains a different program than these pods run. Use an image of the right program
+{{- end }}
+{{- if and (eq .Values.companions.kafkaExporter.image.tag "latest") (not .Values.companions.kafkaExporter.image.digest) }}
+companions.kafkaExporter.image.tag: latest can change between two pods of one cluster. Use a version tag or a digest
+{{- end }}
+{{- if regexMatch "(^|/)((cp-)?zookeeper|kafka-native)$" .Values.companions.kafkaExporter.image.repository }}
+companions.kafkaExporter.image.repository: {{ .Values.companions.kafkaExporter.image.repository }} contains a different program than these pods run. Use an image of the right program
+{{- end }}
+{{- with .Values.controller }}
+{{- /* Selectors that do not mention Kafka may be meant for other pods. The notes warn of those. */}}
+{{- if and (toJson (.affinity).podAntiAffinity | regexMatch `"(cp-)?kafka"`) (include "kafka-k8s.kafka.missesOwnPods" (list $ . "controller")) }}
+controller.affinity.podAntiAffinity: replaces the chart's own rule, but selects none of the controller pods, so they could share a node. Remove it, and set controller.podAntiAffinity to required or preferred. If you mean other pods, set controller.podAntiAffinity to none
+{{- end }}
+{{- $limit := toString .resources.limits.memory }}
+{{- $memory := include "kafka-k8s.kafka.bytes" $limit | int64 }}
+{{- with .resources.requests.memory }}
+{{- if ne $memory (include "kafka-k8s.kafka.bytes" . | int64) }}
+controller.resources.requests.memory: {{ . }} differs from the limit, {{ $limit }}, but Kafka uses all the memory that it gets. Remove the request, or set it to the limit
+{{- end }}
+{{- end }}
+{{- with .storage }}
+{{- with .size }}
+{{- if lt (include "kafka-k8s.kafka.bytes" . | int64) 10485760 }}
+controller.storage.size: {{ . }} is too small to store a log. Use at least 10Mi
+{{- end }}
+{{- end }}
+{{- end }}
+{{- $least := 64 }}
+{{- if lt $memory 268435456 }}
+{{- $room := max (div (add (mul $least 100) 49) 50) 384 }}
+controller.resources.limits.memory: {{ $limit }} is too little for a Java server. Use at least {{ $room }}Mi
+{{- end }}
+{{- $beside := sub (div $memory 1048576) (include "kafka-k8s.kafka.heap" (list . 50) | int64) }}
+{{- if and (lt $beside 192) (ge $memory 268435456) }}
+controller.resources.limits.memory: {{ $limit }} leaves {{ max 0 $beside }}Mi outside the heap, but the JVM and the probes need at least 192Mi. Raise the limit
+{{- end }}
+{{- if gt (include "kafka-k8s.kafka.millis" .resources.requests.cpu | int64) 256000 }}
+controller.resources.requests.cpu: {{ .resources.requests.cpu }} cores are more than a pod can use. For millicores, add an m, as in 500m
+{{- end }}
+{{- if and .resources.limits.cpu (lt (include "kafka-k8s.kafka.millis" .resources.limits.cpu | int64) (include "kafka-k8s.kafka.millis" .resources.requests.cpu | int64)) }}
+controller.resources.limits.cpu: {{ .resources.limits.cpu }} is less than the request, {{ .resources.requests.cpu }}. Raise the limit, or lower the request
+{{- end }}
+{{- end }}
 {{- with .Values }}
+{{- /* Selectors that do not mention Kafka may be meant for other pods. The notes warn of those. */}}
+{{- if and (toJson (.affinity).podAntiAffinity | regexMatch `"(cp-)?kafka"`) (include "kafka-k8s.kafka.missesOwnPods" (list $ . "broker")) }}
+affinity.podAntiAffinity: replaces the chart's own rule, but selects none of the broker pods, so they could share a node. Remove it, and set podAntiAffinity to required or preferred. If you mean other pods, set podAntiAffinity to none
+{{- end }}
 {{- $limit := toString .resources.limits.memory }}
 {{- $memory := include "kafka-k8s.kafka.bytes" $limit | int64 }}
 {{- with .resources.requests.memory }}

@@ -75,6 +75,8 @@
 {{ $path }}.log.retention.ms: deletes every record after less than a second. If you mean hours, set log.retention.hours to {{ get $own "log.retention.ms" }} instead
 {{- end }}
 {{- $authorizer := get $all "authorizer.class.name" | trim }}
+{{- /* With TLS, another check refuses these settings. */}}
+{{- if $root.Values.tls.enabled }}{{ $authorizer = "" }}{{ end }}
 {{- if and (hasKey $own "authorizer.class.name") (eq $authorizer "kafka.security.authorizer.AclAuthorizer") }}
 {{ $path }}.authorizer.class.name: does not work with this cluster's metadata mode (KRaft or ZooKeeper). Use org.apache.kafka.metadata.authorizer.StandardAuthorizer
 {{- end }}
@@ -91,8 +93,9 @@
 {{ $path }}.remote.log.storage.system.enable: does not work without remote.log.storage.manager.class.name, the class that stores segments. Set that class
 {{- end }}
 {{- $listener := get $all "remote.log.metadata.manager.listener.name" | trim | upper }}
-{{- if and (hasKey $own "remote.log.metadata.manager.listener.name") (not (has $listener (list "REPLICATION" "CLIENT"))) }}
-{{ $path }}.remote.log.metadata.manager.listener.name: {{ printf "%q" $listener }} is not a listener of the brokers, so they would not start. Remove the setting, or use one of REPLICATION, CLIENT
+{{- $listeners := include "kafka-k8s.kafka.brokerListeners" $root | fromJsonArray }}
+{{- if and (hasKey $own "remote.log.metadata.manager.listener.name") (not (has $listener $listeners)) }}
+{{ $path }}.remote.log.metadata.manager.listener.name: {{ printf "%q" $listener }} is not a listener of the brokers, so they would not start. Remove the setting, or use one of {{ join ", " $listeners }}
 {{- end }}
 {{- range $pair := list (list "log.local.retention.bytes" "log.retention.bytes" (get $all "log.retention.bytes")) (list "log.local.retention.ms" "log.retention.ms" (include "kafka-k8s.kafka.retentionMillis" $all)) }}
 {{- if include "kafka-k8s.kafka.keepsMore" (list (get $all (first $pair)) (last $pair)) }}
@@ -155,6 +158,22 @@
 {{- end }}
 {{- end }}
 
+{{- /* Plugins that pods load without having their jars, each in a line. Argument: the pods, their settings. */}}
+{{- define "kafka-k8s.kafka.pluginProblems" -}}
+{{- $pods := first . }}
+{{- $settings := last . }}
+{{- range $key, $text := $settings }}
+{{- $hasPath := and (hasSuffix ".class.name" $key) (hasKey $settings (replace ".class.name" ".class.path" $key)) }}
+{{- if and (regexMatch "^([a-z].*[.])?(class([.]name)?|metrics?[.]reporters|assignors)$" $key) (not (hasPrefix "listener.name." $key)) (not $hasPath) }}
+{{- range $name := splitList "," $text }}
+{{- if and (trim $name | regexMatch "^[A-Za-z_][A-Za-z0-9_]*([.][A-Za-z0-9_$]+)+$") (not (trim $name | regexMatch "^(org[.]apache[.])?kafka[.]")) }}
+config.{{ $key }}: {{ $name }} is a plugin that {{ $pods }} also load. They do not have its jar, so they would not start. Use an image that contains the jar, or add the jar to these pods in the description
+{{- end }}
+{{- end }}
+{{- end }}
+{{- end }}
+{{- end }}
+
 {{- /* What Kafka's own manager of tiered storage needs beside the broker settings, as JSON: how it connects to the brokers, and replicas of its topic that they can hold. */}}
 {{- define "kafka-k8s.kafka.tieredStorage" -}}
 {{- $root := . }}
@@ -163,8 +182,19 @@
 {{- $manager := get $given "remote.log.metadata.manager.class.name" | default "org.apache.kafka.server.log.remote.metadata.storage.TopicBasedRemoteLogMetadataManager" | trim }}
 {{- if and (eq (get $given "remote.log.storage.system.enable") "true") (eq $manager "org.apache.kafka.server.log.remote.metadata.storage.TopicBasedRemoteLogMetadataManager") }}
 {{- $prefix := get $given "remote.log.metadata.manager.impl.prefix" | default "rlmm.config." }}
-{{- $derived = dict "remote.log.metadata.manager.listener.name" "REPLICATION" }}
-{{- $brokers := 3 }}
+{{- $listener := include "kafka-k8s.kafka.brokerListeners" . | fromJsonArray | first }}
+{{- $derived = dict "remote.log.metadata.manager.listener.name" $listener }}
+{{- $secured := get $given "remote.log.metadata.manager.listener.name" | default $listener | upper | ne $listener }}
+{{- range $key, $_ := $given }}
+{{- $secured = or $secured (and (hasPrefix $prefix $key) (trimPrefix $prefix $key | regexMatch "^remote[.]log[.]metadata[.].+[.](ssl|sasl)[.].+$")) }}
+{{- end }}
+{{- if and .Values.tls.enabled (not $secured) }}
+{{- $_ := set $derived (print $prefix "remote.log.metadata.common.client.ssl.keystore.location") "/run/kafka-tls/cluster.pem" }}
+{{- $_ := set $derived (print $prefix "remote.log.metadata.common.client.ssl.keystore.type") "PEM" }}
+{{- $_ := set $derived (print $prefix "remote.log.metadata.common.client.ssl.truststore.location") "/etc/kafka-tls/cluster/ca.crt" }}
+{{- $_ := set $derived (print $prefix "remote.log.metadata.common.client.ssl.truststore.type") "PEM" }}
+{{- end }}
+{{- $brokers := int $root.Values.replicaCount }}
 {{- if lt $brokers 3 }}
 {{- $_ := toString $brokers | set $derived (print $prefix "remote.log.metadata.topic.replication.factor") }}
 {{- $_ := set $derived (print $prefix "remote.log.metadata.topic.min.isr") "1" }}

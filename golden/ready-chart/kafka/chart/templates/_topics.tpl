@@ -46,7 +46,7 @@
 {{- $copies := include "kafka-k8s.kafka.replicationFactor" (list $root "default.replication.factor") | include "kafka-k8s.kafka.whole" | int64 }}
 {{- with last . }}
 {{- $replicas := mul .partitions (default $copies .replicationFactor) }}
-{{- $disks := 3 }}
+{{- $disks := sub $root.Values.replicaCount $root.Values.leavingBrokers | max 1 }}
 {{- $onOne := div (sub (add $replicas $disks) 1) $disks | max 1 }}
 {{- div (mul (div $disk 100) .diskShare) $onOne }}
 {{- end }}
@@ -54,28 +54,42 @@
 
 {{- /* Where a Job finds the brokers: all of them, since it waits for as many. */}}
 {{- define "kafka-k8s.kafka.brokerServers" -}}
+{{- $root := . }}
 {{- $servers := list }}
-{{- $domain := printf "%s.svc.%s:9091" .Release.Namespace .Values.clusterDomain }}
+{{- $port := ternary 9191 9091 .Values.tls.enabled }}
+{{- $domain := printf "%s.svc.%s:%d" .Release.Namespace .Values.clusterDomain $port }}
 {{- $name := printf "%s-broker" (include "kafka-k8s.kafka.fullname" .) }}
 {{- $service := printf "%s-broker-headless" (include "kafka-k8s.kafka.fullname" .) }}
-{{- range $ordinal := until (int 3) }}
+{{- range $ordinal := until (int $root.Values.replicaCount) }}
 {{- $servers = printf "%s-%d.%s.%s" $name $ordinal $service $domain | append $servers }}
 {{- end }}
 {{- join "," $servers }}
 {{- end }}
 
+{{- /* The ids of brokers. Argument: the root, "all" or "leaving": the last ones, which are to have no replica. */}}
+{{- define "kafka-k8s.kafka.brokerIds" -}}
+{{- $root := first . }}
+{{- $ids := list }}
+{{- $first := sub $root.Values.replicaCount $root.Values.leavingBrokers | max 0 | int }}
+{{- range $ordinal := untilStep (ternary 0 $first (eq (last $) "all")) (int $root.Values.replicaCount) 1 }}
+{{- $ids = $ordinal | append $ids }}
+{{- end }}
+{{- join "," $ids }}
+{{- end }}
+
 {{- /* The name of a Job, whose template is immutable. Each revision has its own, so that a failed one runs again. Argument: the root, "topics" or "replicas". */}}
 {{- define "kafka-k8s.kafka.job" -}}
 {{- with first . }}
-{{- include "kafka-k8s.kafka.fullname" . }}-{{ last $ }}-{{ printf "%s %s %d 57daa47703a4" (toJson .Values) .Chart.Version .Release.Revision | sha256sum | trunc 8 }}
+{{- include "kafka-k8s.kafka.fullname" . }}-{{ last $ }}-{{ printf "%s %s %d 98a1bb39cb27" (toJson .Values) .Chart.Version .Release.Revision | sha256sum | trunc 8 }}
 {{- end }}
 {{- end }}
 
 {{- /* What is wrong with topics that are valid one by one, each problem in a line. Argument: the root. */}}
 {{- define "kafka-k8s.kafka.topicProblems" -}}
 {{- $root := . }}
-{{- $count := 3 }}
-{{- $staying := $count }}
+{{- $count := int $root.Values.replicaCount }}
+{{- $leaving := int $root.Values.leavingBrokers }}
+{{- $staying := sub $count $leaving }}
 {{- $known := dict }}
 {{- $there := list }}
 {{- $shares := 0 }}
@@ -178,5 +192,23 @@ topics: the diskShare values add up to {{ $shares }} percent of each disk. Reduc
 {{- if lt (include "kafka-k8s.kafka.bytes" . | int64) 1048576 }}
 rebalancing: {{ . }} per second is less than 1Mi, so the Job could not keep up with producers. Use a higher rate, such as 50Mi
 {{- end }}
+{{- end }}
+{{- if and $leaving (not $root.Values.rebalancing) }}
+rebalancing: is empty, so no Job moves the replicas off the brokers that you want to remove. Set a rate, such as 50Mi
+{{- end }}
+{{- if ge (int64 $root.Values.leavingBrokers) (int64 $root.Values.replicaCount) }}
+leavingBrokers: {{ int64 $root.Values.leavingBrokers }} must be less than replicaCount, which is {{ int64 $root.Values.replicaCount }}
+{{- end }}
+{{- $needing := list }}
+{{- $most := 0 }}
+{{- range $key := list "default.replication.factor" "offsets.topic.replication.factor" "transaction.state.log.replication.factor" "share.coordinator.state.topic.replication.factor" }}
+{{- $factor := include "kafka-k8s.kafka.replicationFactor" (list $root $key) | include "kafka-k8s.kafka.whole" | int64 }}
+{{- if and (gt $factor $staying) (le $factor (int64 $count)) }}
+{{- $needing = append $needing $key }}
+{{- $most = max $most $factor }}
+{{- end }}
+{{- end }}
+{{- if and $needing (gt $staying 0) }}
+leavingBrokers: only {{ $staying }} broker(s) would remain, too few for {{ join ", " $needing }}. Keep {{ $most }} brokers, or first reduce the replication factor of all topics. If you have already removed the brokers, set leavingBrokers to 0
 {{- end }}
 {{- end }}

@@ -8,7 +8,7 @@ names that have set a value in .olderNames, by today's. Argument: the root.
 {{- $known := .Files.Get "known-values.yaml" | fromYaml }}
 {{- $values := deepCopy .Values }}
 {{- /* Helm removes a null of its user where the chart's own values.yaml has that value, and keeps it with --reuse-values. */}}
-{{- $isOwn := get $values "valuesOf" | default dict | dig "vd485a9a57871" false }}
+{{- $isOwn := get $values "valuesOf" | default dict | dig "v3a9cdc1cec0a" false }}
 {{- $_ := unset $values "valuesOf" }}
 {{- $given := dict }}
 {{- $nulls := list }}

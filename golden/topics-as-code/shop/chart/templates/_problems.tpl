@@ -123,6 +123,10 @@ image.tag: latest can change between two pods of one cluster. Use a version tag 
 image.repository: {{ .Values.image.repository }} contains a different program than these pods run. Use an image of the right program
 {{- end }}
 {{- with .Values }}
+{{- /* Selectors that do not mention Kafka may be meant for other pods. The notes warn of those. */}}
+{{- if and (toJson (.affinity).podAntiAffinity | regexMatch `"(cp-)?kafka"`) (include "kafka-k8s.shop.missesOwnPods" (list $ . "broker")) }}
+affinity.podAntiAffinity: replaces the chart's own rule, but selects none of the broker pods, so they could share a node. Remove it, and set podAntiAffinity to required or preferred. If you mean other pods, set podAntiAffinity to none
+{{- end }}
 {{- $limit := toString .resources.limits.memory }}
 {{- $memory := include "kafka-k8s.shop.bytes" $limit | int64 }}
 {{- with .resources.requests.memory }}

@@ -89,8 +89,9 @@
 {{ $path }}.remote.log.storage.system.enable: does not work without remote.log.storage.manager.class.name, the class that stores segments. Set that class
 {{- end }}
 {{- $listener := get $all "remote.log.metadata.manager.listener.name" | trim | upper }}
-{{- if and (hasKey $own "remote.log.metadata.manager.listener.name") (not (has $listener (list "REPLICATION_TLS" "CLIENT"))) }}
-{{ $path }}.remote.log.metadata.manager.listener.name: {{ printf "%q" $listener }} is not a listener of the brokers, so they would not start. Remove the setting, or use one of REPLICATION_TLS, CLIENT
+{{- $listeners := list "REPLICATION_TLS" "CLIENT" }}
+{{- if and (hasKey $own "remote.log.metadata.manager.listener.name") (not (has $listener $listeners)) }}
+{{ $path }}.remote.log.metadata.manager.listener.name: {{ printf "%q" $listener }} is not a listener of the brokers, so they would not start. Remove the setting, or use one of {{ join ", " $listeners }}
 {{- end }}
 {{- range $pair := list (list "log.local.retention.bytes" "log.retention.bytes" (get $all "log.retention.bytes")) (list "log.local.retention.ms" "log.retention.ms" (include "kafka-k8s.shop.retentionMillis" $all)) }}
 {{- if include "kafka-k8s.shop.keepsMore" (list (get $all (first $pair)) (last $pair)) }}
@@ -161,8 +162,9 @@
 {{- $manager := get $given "remote.log.metadata.manager.class.name" | default "org.apache.kafka.server.log.remote.metadata.storage.TopicBasedRemoteLogMetadataManager" | trim }}
 {{- if and (eq (get $given "remote.log.storage.system.enable") "true") (eq $manager "org.apache.kafka.server.log.remote.metadata.storage.TopicBasedRemoteLogMetadataManager") }}
 {{- $prefix := get $given "remote.log.metadata.manager.impl.prefix" | default "rlmm.config." }}
-{{- $derived = dict "remote.log.metadata.manager.listener.name" "REPLICATION_TLS" }}
-{{- $secured := get $given "remote.log.metadata.manager.listener.name" | default "REPLICATION_TLS" | upper | ne "REPLICATION_TLS" }}
+{{- $listener := "REPLICATION_TLS" }}
+{{- $derived = dict "remote.log.metadata.manager.listener.name" $listener }}
+{{- $secured := get $given "remote.log.metadata.manager.listener.name" | default $listener | upper | ne $listener }}
 {{- range $key, $_ := $given }}
 {{- $secured = or $secured (and (hasPrefix $prefix $key) (trimPrefix $prefix $key | regexMatch "^remote[.]log[.]metadata[.].+[.](ssl|sasl)[.].+$")) }}
 {{- end }}

@@ -1,5 +1,4 @@
 {{ include "kafka-k8s.external.values" . -}}
-{{- /* PodDisruptionBudgets */}}
 {{- if .Values.podDisruptionBudget.enabled }}
 apiVersion: policy/v1
 kind: PodDisruptionBudget

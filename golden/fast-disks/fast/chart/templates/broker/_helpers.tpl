@@ -208,7 +208,6 @@ done
 # Set here and not in the container: there, each tool run with kubectl exec would use them too.
 export KAFKA_HEAP_OPTS="-Xms{{ include "kafka-k8s.fast.heap" (list .Values 50) }}m -Xmx{{ include "kafka-k8s.fast.heap" (list .Values 50) }}m -XX:+ExitOnOutOfMemoryError"
 export KAFKA_LOG4J_OPTS="-Dlog4j.configuration=file:/etc/kafka-k8s/log4j.properties"
-{{- /* JMX metrics */}}
 {{- if .Values.metrics.enabled }}
 export KAFKA_JMX_OPTS="-Dcom.sun.management.jmxremote.host=127.0.0.1 -Dcom.sun.management.jmxremote.port=5555 -Dcom.sun.management.jmxremote.rmi.port=5555 -Djava.rmi.server.hostname=127.0.0.1 -Dcom.sun.management.jmxremote.authenticate=false -Dcom.sun.management.jmxremote.ssl=false"
 {{- end }}

@@ -11,7 +11,6 @@ metadata:
   {{- end }}
   labels:
     {{- include "kafka-k8s.fast.broker.labels" . | nindent 4 }}
-{{- /* JMX metrics */}}
 {{- if .Values.metrics.enabled }}
 binaryData:
   sidecar.jar: {{ .Files.Get "files/sidecar.jar.base64" | required "files/sidecar.jar.base64 is missing. Copy the whole folder of the chart, and let no .helmignore leave this file out" }}
@@ -21,7 +20,6 @@ data:
     {{- include "kafka-k8s.fast.broker.facts.properties" . | nindent 4 }}
   functions.sh: |
     {{- include "kafka-k8s.fast.files.functions.sh" . | nindent 4 }}
-  {{- /* JMX metrics */}}
   {{- if .Values.metrics.enabled }}
   jmx-exporter.yaml: |
     {{- include "kafka-k8s.fast.broker.jmx-exporter.yaml" . | nindent 4 }}

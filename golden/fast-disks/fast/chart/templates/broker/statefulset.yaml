@@ -26,7 +26,6 @@ spec:
   template:
     metadata:
       annotations:
-        {{- /* JMX metrics */}}
         {{- if .Values.metrics.enabled }}
         checksum/jmx-exporter.yaml: {{ include "kafka-k8s.fast.broker.jmx-exporter.yaml" . | sha256sum | quote }}
         {{- end }}
@@ -130,7 +129,6 @@ spec:
         - name: image-volumes
           mountPath: /mnt/shared/config
           readOnly: true
-      {{- /* JMX metrics */}}
       {{- if .Values.metrics.enabled }}
       - name: jmx-exporter
         image: {{ include "kafka-k8s.fast.image" (list . .Values.metrics.image) | quote }}
@@ -197,7 +195,6 @@ spec:
       - name: tmp
         emptyDir:
           sizeLimit: 100Mi
-      {{- /* JMX metrics */}}
       {{- if .Values.metrics.enabled }}
       - name: tmp-metrics
         emptyDir:

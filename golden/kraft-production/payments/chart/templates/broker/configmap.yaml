@@ -16,7 +16,6 @@ data:
     {{- include "kafka-k8s.payments.broker.facts.properties" . | nindent 4 }}
   functions.sh: |
     {{- include "kafka-k8s.payments.files.functions.sh" . | nindent 4 }}
-  {{- /* JMX metrics */}}
   {{- if .Values.metrics.enabled }}
   jmx-exporter.yaml: |
     {{- include "kafka-k8s.payments.controller.jmx-exporter.yaml" . | nindent 4 }}

@@ -22,7 +22,6 @@ spec:
     port: 9092
     protocol: TCP
     targetPort: client
-  {{- /* JMX metrics */}}
   {{- if .Values.metrics.enabled }}
   - name: metrics
     port: 9404

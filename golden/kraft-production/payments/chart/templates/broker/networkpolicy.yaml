@@ -1,5 +1,4 @@
 {{ include "kafka-k8s.payments.values" . -}}
-{{- /* NetworkPolicies */}}
 {{- if .Values.networkPolicy.enabled }}
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
@@ -40,7 +39,6 @@ spec:
           app.kubernetes.io/name: kafka
     {{- toYaml .Values.listeners.client.peers | nindent 4 }}
     {{- end }}
-  {{- /* JMX metrics */}}
   {{- if .Values.metrics.enabled }}
   - ports:
     - port: metrics

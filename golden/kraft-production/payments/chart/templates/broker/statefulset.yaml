@@ -26,7 +26,6 @@ spec:
   template:
     metadata:
       annotations:
-        {{- /* JMX metrics */}}
         {{- if .Values.metrics.enabled }}
         checksum/jmx-exporter.yaml: {{ include "kafka-k8s.payments.controller.jmx-exporter.yaml" . | sha256sum | quote }}
         {{- end }}
@@ -83,7 +82,6 @@ spec:
         - name: client
           containerPort: 9092
           protocol: TCP
-        {{- /* JMX metrics */}}
         {{- if .Values.metrics.enabled }}
         - name: metrics
           containerPort: 9404
@@ -130,7 +128,6 @@ spec:
           mountPath: /run/kafka
         - name: tmp
           mountPath: /tmp
-        {{- /* JMX metrics */}}
         {{- if .Values.metrics.enabled }}
         - name: jmx-exporter
           mountPath: /opt/jmx-exporter
@@ -141,7 +138,6 @@ spec:
         - name: image-volumes
           mountPath: /mnt/shared/config
           readOnly: true
-      {{- /* JMX metrics */}}
       {{- if .Values.metrics.enabled }}
       initContainers:
       - name: copy-jmx-exporter
@@ -200,7 +196,6 @@ spec:
       - name: tmp
         emptyDir:
           sizeLimit: 100Mi
-      {{- /* JMX metrics */}}
       {{- if .Values.metrics.enabled }}
       - name: jmx-exporter
         emptyDir:

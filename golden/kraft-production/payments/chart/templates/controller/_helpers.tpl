@@ -194,13 +194,11 @@ done
 /opt/kafka/bin/kafka-storage.sh format --cluster-id {{ include "kafka-k8s.payments.clusterId" . }} --config "$config" --ignore-formatted
 
 # Set here and not in the container: there, each tool run with kubectl exec would use them too.
-{{- /* JMX metrics */}}
 {{- if .Values.metrics.enabled }}
 agent=$([ ! -f /opt/jmx-exporter/jmx_prometheus_javaagent.jar ] || echo "-javaagent:/opt/jmx-exporter/jmx_prometheus_javaagent.jar=9404:/etc/kafka-k8s/jmx-exporter.yaml")
 {{- end }}
 export KAFKA_HEAP_OPTS="-Xms{{ include "kafka-k8s.payments.heap" (list .Values.controller 50) }}m -Xmx{{ include "kafka-k8s.payments.heap" (list .Values.controller 50) }}m -XX:+ExitOnOutOfMemoryError"
 export KAFKA_LOG4J_OPTS="-Dlog4j2.configurationFile=/etc/kafka-k8s/log4j2.yaml"
-{{- /* JMX metrics */}}
 {{- if .Values.metrics.enabled }}
 export KAFKA_OPTS="$agent"
 {{- end }}

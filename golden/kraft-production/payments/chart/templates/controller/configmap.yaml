@@ -45,7 +45,6 @@ data:
         [ "$name $parent" != "(java) 1" ] || kill -9 "$pid"
       done
     }
-  {{- /* JMX metrics */}}
   {{- if .Values.metrics.enabled }}
   jmx-exporter.yaml: |
     {{- include "kafka-k8s.payments.controller.jmx-exporter.yaml" . | nindent 4 }}

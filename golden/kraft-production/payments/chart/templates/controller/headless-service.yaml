@@ -18,7 +18,6 @@ spec:
     port: 9093
     protocol: TCP
     targetPort: controller
-  {{- /* JMX metrics */}}
   {{- if .Values.metrics.enabled }}
   - name: metrics
     port: 9404

@@ -1,5 +1,4 @@
 {{ include "kafka-k8s.payments.values" . -}}
-{{- /* NetworkPolicies */}}
 {{- if .Values.networkPolicy.enabled }}
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
@@ -25,7 +24,6 @@ spec:
     ports:
     - port: controller
       protocol: TCP
-  {{- /* JMX metrics */}}
   {{- if .Values.metrics.enabled }}
   - ports:
     - port: metrics

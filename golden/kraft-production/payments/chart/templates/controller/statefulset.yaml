@@ -26,7 +26,6 @@ spec:
   template:
     metadata:
       annotations:
-        {{- /* JMX metrics */}}
         {{- if .Values.metrics.enabled }}
         checksum/jmx-exporter.yaml: {{ include "kafka-k8s.payments.controller.jmx-exporter.yaml" . | sha256sum | quote }}
         {{- end }}
@@ -67,7 +66,6 @@ spec:
         - name: controller
           containerPort: 9093
           protocol: TCP
-        {{- /* JMX metrics */}}
         {{- if .Values.metrics.enabled }}
         - name: metrics
           containerPort: 9404
@@ -114,7 +112,6 @@ spec:
           mountPath: /run/kafka
         - name: tmp
           mountPath: /tmp
-        {{- /* JMX metrics */}}
         {{- if .Values.metrics.enabled }}
         - name: jmx-exporter
           mountPath: /opt/jmx-exporter
@@ -133,7 +130,6 @@ spec:
       - name: {{ . | quote }}
       {{- end }}
       {{- end }}
-      {{- /* JMX metrics */}}
       {{- if .Values.metrics.enabled }}
       initContainers:
       - name: copy-jmx-exporter
@@ -220,7 +216,6 @@ spec:
       - name: tmp
         emptyDir:
           sizeLimit: 100Mi
-      {{- /* JMX metrics */}}
       {{- if .Values.metrics.enabled }}
       - name: jmx-exporter
         emptyDir:

@@ -12,10 +12,20 @@ metadata:
   labels:
     {{- include "kafka-k8s.kafka.broker.labels" . | nindent 4 }}
 data:
+  {{- if .Values.tls.enabled }}
+  admin.properties: |
+    {{- include "kafka-k8s.kafka.files.admin.properties" . | nindent 4 }}
+  certificates.sh: |
+    {{- include "kafka-k8s.kafka.broker.certificates.sh" . | nindent 4 }}
+  {{- end }}
   facts.properties: |
     {{- include "kafka-k8s.kafka.broker.facts.properties" . | nindent 4 }}
   functions.sh: |
     {{- include "kafka-k8s.kafka.files.functions.sh" . | nindent 4 }}
+  {{- if .Values.metrics.enabled }}
+  jmx-exporter.yaml: |
+    {{- include "kafka-k8s.kafka.broker.jmx-exporter.yaml" . | nindent 4 }}
+  {{- end }}
   log4j2.yaml: |
     {{- include "kafka-k8s.kafka.files.log4j2.yaml" . | nindent 4 }}
   ready.sh: |

@@ -1,5 +1,4 @@
 {{ include "kafka-k8s.kafka.values" . -}}
-{{- /* NetworkPolicies */}}
 {{- if .Values.networkPolicy.enabled }}
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
@@ -15,12 +14,26 @@ metadata:
     {{- include "kafka-k8s.kafka.broker.labels" . | nindent 4 }}
 spec:
   ingress:
+  {{- if .Values.tls.enabled }}
+  - from:
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/instance: {{ include "kafka-k8s.kafka.fullname" . | quote }}
+          app.kubernetes.io/name: kafka
+    ports:
+    - port: replication-tls
+      protocol: TCP
+    {{- if not .Values.controller.enabled }}
+    - port: controller-tls
+      protocol: TCP
+    {{- end }}
+  {{- else }}
   - from:
     - podSelector:
         matchLabels:
           {{- include "kafka-k8s.kafka.broker.selectorLabels" . | nindent 10 }}
     {{- /* Jobs */}}
-    {{- if or .Values.topics .Values.rebalancing }}
+    {{- if include "kafka-k8s.kafka.hasJobs" . }}
     - podSelector:
         matchLabels:
           {{- include "kafka-k8s.kafka.topics.selectorLabels" . | nindent 10 }}
@@ -28,8 +41,11 @@ spec:
     ports:
     - port: replication
       protocol: TCP
+    {{- if not .Values.controller.enabled }}
     - port: controller
       protocol: TCP
+    {{- end }}
+  {{- end }}
   - ports:
     - port: client
       protocol: TCP
@@ -42,6 +58,25 @@ spec:
           app.kubernetes.io/name: kafka
     {{- toYaml .Values.listeners.client.peers | nindent 4 }}
     {{- end }}
+  {{- if .Values.externalAccess.enabled }}
+  - ports:
+    - port: external
+      protocol: TCP
+    {{- /* Peers of the listener external */}}
+    {{- if .Values.externalAccess.peers }}
+    from:
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/instance: {{ include "kafka-k8s.kafka.fullname" . | quote }}
+          app.kubernetes.io/name: kafka
+    {{- toYaml .Values.externalAccess.peers | nindent 4 }}
+    {{- end }}
+  {{- end }}
+  {{- if .Values.metrics.enabled }}
+  - ports:
+    - port: metrics
+      protocol: TCP
+  {{- end }}
   podSelector:
     matchLabels:
       {{- include "kafka-k8s.kafka.broker.selectorLabels" . | nindent 6 }}

@@ -29,17 +29,34 @@ spec:
       topic="helm-test-$(date +%s)"
       # Right after an installation, the brokers may still be starting.
       for attempt in 1 2 3 4 5 6 7 8 9 10; do
+      {{- if .Values.tls.enabled }}
+        ./kafka-topics.sh --bootstrap-server "$BOOTSTRAP" --command-config /etc/kafka-k8s/admin.properties --create --if-not-exists --topic "$topic" --partitions 1 && break
+      {{- else }}
         ./kafka-topics.sh --bootstrap-server "$BOOTSTRAP" --create --if-not-exists --topic "$topic" --partitions 1 && break
+      {{- end }}
         [ "$attempt" -lt 10 ]
         sleep 10
       done
+      {{- if .Values.tls.enabled }}
+      echo "hello from helm test" | ./kafka-console-producer.sh --bootstrap-server "$BOOTSTRAP" --command-config /etc/kafka-k8s/admin.properties --topic "$topic"
+      ./kafka-console-consumer.sh --bootstrap-server "$BOOTSTRAP" --command-config /etc/kafka-k8s/admin.properties --topic "$topic" --from-beginning --max-messages 1 \
+      {{- else }}
       echo "hello from helm test" | ./kafka-console-producer.sh --bootstrap-server "$BOOTSTRAP" --topic "$topic"
       ./kafka-console-consumer.sh --bootstrap-server "$BOOTSTRAP" --topic "$topic" --from-beginning --max-messages 1 \
+      {{- end }}
         --timeout-ms 60000 | grep -x "hello from helm test"
+      {{- if .Values.tls.enabled }}
+      ./kafka-topics.sh --bootstrap-server "$BOOTSTRAP" --command-config /etc/kafka-k8s/admin.properties --delete --topic "$topic"
+      {{- else }}
       ./kafka-topics.sh --bootstrap-server "$BOOTSTRAP" --delete --topic "$topic"
+      {{- end }}
     env:
     - name: BOOTSTRAP
+      {{- if .Values.tls.enabled }}
+      value: {{ include "kafka-k8s.kafka.fullname" . }}-broker-0.{{ include "kafka-k8s.kafka.fullname" . }}-broker-headless.{{ .Release.Namespace }}.svc.{{ .Values.clusterDomain }}:9191
+      {{- else }}
       value: {{ include "kafka-k8s.kafka.fullname" . }}-bootstrap.{{ .Release.Namespace }}.svc:9092
+      {{- end }}
     - name: KAFKA_HEAP_OPTS
       value: "-Xmx128m"
     - name: LOG_DIR
@@ -65,6 +82,14 @@ spec:
     volumeMounts:
     - name: tmp
       mountPath: /tmp
+    {{- if .Values.tls.enabled }}
+    - name: config
+      mountPath: /etc/kafka-k8s
+      readOnly: true
+    - name: tls-cluster
+      mountPath: /etc/kafka-tls/cluster
+      readOnly: true
+    {{- end }}
     - name: image-volumes
       mountPath: /etc/kafka/secrets
       readOnly: true
@@ -79,6 +104,19 @@ spec:
   - name: tmp
     emptyDir:
       sizeLimit: 32Mi
+  {{- if .Values.tls.enabled }}
+  - name: config
+    configMap:
+      name: {{ include "kafka-k8s.kafka.fullname" . }}-broker-config
+  - name: tls-cluster
+    secret:
+      {{- /* Existing Secret with certificates */}}
+      {{- if .Values.tls.existingSecret }}
+      secretName: {{ .Values.tls.existingSecret | quote }}
+      {{- else }}
+      secretName: {{ include "kafka-k8s.kafka.fullname" . }}-tls
+      {{- end }}
+  {{- end }}
   - name: image-volumes
     emptyDir:
       sizeLimit: 1Mi

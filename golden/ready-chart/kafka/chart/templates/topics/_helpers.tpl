@@ -21,9 +21,44 @@ volumes:
 - name: tmp
   emptyDir:
     sizeLimit: 32Mi
+{{- /* Topics */}}
+{{- if .Values.topics }}
 - name: topics
   configMap:
     name: {{ include "kafka-k8s.kafka.fullname" . }}-topics
+{{- end }}
+{{- /* Users */}}
+{{- if include "kafka-k8s.kafka.credentials" . | fromJsonArray }}
+- name: applications
+  configMap:
+    name: {{ include "kafka-k8s.kafka.fullname" . }}-applications
+- name: token
+  projected:
+    sources:
+    - serviceAccountToken:
+        expirationSeconds: 600
+        path: token
+    - configMap:
+        name: kube-root-ca.crt
+        items:
+        - key: ca.crt
+          path: ca.crt
+    - downwardAPI:
+        items:
+        - fieldRef:
+            fieldPath: metadata.namespace
+          path: namespace
+{{- end }}
+{{- if .Values.tls.enabled }}
+- name: tls-cluster
+  secret:
+    {{- /* Existing Secret with certificates */}}
+    {{- if .Values.tls.existingSecret }}
+    secretName: {{ .Values.tls.existingSecret | quote }}
+    {{- else }}
+    secretName: {{ include "kafka-k8s.kafka.fullname" . }}-tls
+    {{- end }}
+{{- end }}
 - name: image-volumes
   emptyDir:
     sizeLimit: 1Mi
@@ -31,6 +66,10 @@ volumes:
 
 {{- define "kafka-k8s.kafka.topics.container" -}}
 env:
+{{- if .Values.tls.enabled }}
+- name: ADMIN_CONFIG
+  value: /etc/kafka-k8s/admin.properties
+{{- end }}
 - name: BOOTSTRAP_SERVERS
   value: {{ include "kafka-k8s.kafka.brokerServers" . | quote }}
 - name: CLASSPATH
@@ -42,7 +81,11 @@ env:
 - name: LOG_DIR
   value: /tmp/logs
 - name: TOOL
+  {{- if .Values.tls.enabled }}
+  value: {{ printf "kubectl -n %s exec %s-broker-0 -- /opt/kafka/bin/kafka-%%s.sh --bootstrap-server localhost:9191 --command-config /etc/kafka-k8s/admin.properties" .Release.Namespace (include "kafka-k8s.kafka.fullname" .) | quote }}
+  {{- else }}
   value: {{ printf "kubectl -n %s exec %s-broker-0 -- /opt/kafka/bin/kafka-%%s.sh --bootstrap-server localhost:9091" .Release.Namespace (include "kafka-k8s.kafka.fullname" .) | quote }}
+  {{- end }}
 {{- include "kafka-k8s.kafka.topics.program" . | nindent 0 }}
 volumeMounts:
 - name: config
@@ -50,9 +93,26 @@ volumeMounts:
   readOnly: true
 - name: tmp
   mountPath: /tmp
+{{- /* Topics */}}
+{{- if .Values.topics }}
 - name: topics
   mountPath: /etc/kafka-provisioning/topics
   readOnly: true
+{{- end }}
+{{- /* Users */}}
+{{- if include "kafka-k8s.kafka.credentials" . | fromJsonArray }}
+- name: applications
+  mountPath: /etc/kafka-provisioning/applications
+  readOnly: true
+- name: token
+  mountPath: /var/run/secrets/kubernetes.io/serviceaccount
+  readOnly: true
+{{- end }}
+{{- if .Values.tls.enabled }}
+- name: tls-cluster
+  mountPath: /etc/kafka-tls/cluster
+  readOnly: true
+{{- end }}
 - name: image-volumes
   mountPath: /etc/kafka/secrets
   readOnly: true

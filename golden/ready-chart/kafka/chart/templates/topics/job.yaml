@@ -1,6 +1,6 @@
 {{ include "kafka-k8s.kafka.values" . -}}
-{{- /* Topics */}}
-{{- if .Values.topics }}
+{{- /* Topics or users */}}
+{{- if or .Values.topics (include "kafka-k8s.kafka.credentials" . | fromJsonArray) }}
 apiVersion: batch/v1
 kind: Job
 metadata:

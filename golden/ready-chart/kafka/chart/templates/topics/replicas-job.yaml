@@ -31,6 +31,10 @@ spec:
         - rebalance
         {{- include "kafka-k8s.kafka.topics.program" . | nindent 8 }}
         env:
+        {{- if .Values.tls.enabled }}
+        - name: ADMIN_CONFIG
+          value: /etc/kafka-k8s/admin.properties
+        {{- end }}
         - name: BOOTSTRAP_SERVERS
           value: {{ include "kafka-k8s.kafka.brokerServers" . | quote }}
         - name: CLASSPATH
@@ -47,6 +51,11 @@ spec:
           readOnly: true
         - name: tmp
           mountPath: /tmp
+        {{- if .Values.tls.enabled }}
+        - name: tls-cluster
+          mountPath: /etc/kafka-tls/cluster
+          readOnly: true
+        {{- end }}
         - name: image-volumes
           mountPath: /etc/kafka/secrets
           readOnly: true
@@ -65,6 +74,16 @@ spec:
       - name: tmp
         emptyDir:
           sizeLimit: 32Mi
+      {{- if .Values.tls.enabled }}
+      - name: tls-cluster
+        secret:
+          {{- /* Existing Secret with certificates */}}
+          {{- if .Values.tls.existingSecret }}
+          secretName: {{ .Values.tls.existingSecret | quote }}
+          {{- else }}
+          secretName: {{ include "kafka-k8s.kafka.fullname" . }}-tls
+          {{- end }}
+      {{- end }}
       - name: image-volumes
         emptyDir:
           sizeLimit: 1Mi

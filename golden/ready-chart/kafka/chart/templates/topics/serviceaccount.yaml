@@ -1,6 +1,6 @@
 {{ include "kafka-k8s.kafka.values" . -}}
 {{- /* Jobs */}}
-{{- if or .Values.topics .Values.rebalancing }}
+{{- if include "kafka-k8s.kafka.hasJobs" . }}
 apiVersion: v1
 kind: ServiceAccount
 metadata:

@@ -1,6 +1,6 @@
 {{ include "kafka-k8s.kafka.values" . -}}
 {{- /* Jobs */}}
-{{- if or .Values.topics .Values.rebalancing }}
+{{- if include "kafka-k8s.kafka.hasJobs" . }}
 apiVersion: v1
 kind: ConfigMap
 metadata:
@@ -16,6 +16,10 @@ metadata:
 binaryData:
   provisioner.jar: {{ .Files.Get "files/provisioner.jar.base64" | required "files/provisioner.jar.base64 is missing. Copy the whole folder of the chart, and let no .helmignore leave this file out" }}
 data:
+  {{- if .Values.tls.enabled }}
+  admin.properties: |
+    {{- include "kafka-k8s.kafka.files.admin.properties" . | nindent 4 }}
+  {{- end }}
   log4j2.yaml: |
     # Rendered by kafka-k8s: to the container's output only.
     Configuration:
@@ -32,8 +36,8 @@ data:
   {{- /* Rebalancing */}}
   {{- if .Values.rebalancing }}
   rebalancing.properties: |
-    brokers=0,1,2
-    leaving=
+    brokers={{ include "kafka-k8s.kafka.brokerIds" (list . "all") }}
+    leaving={{ include "kafka-k8s.kafka.brokerIds" (list . "leaving") }}
     bytes.per.second={{ include "kafka-k8s.kafka.bytes" .Values.rebalancing }}
   replicas-job: {{ include "kafka-k8s.kafka.job" (list . "replicas") }}
   {{- end }}

@@ -1,5 +1,4 @@
 {{ include "kafka-k8s.shop.values" . -}}
-{{- /* NetworkPolicies */}}
 {{- if .Values.networkPolicy.enabled }}
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy

@@ -37,7 +37,7 @@ class ArchitectureTest {
             model            records
             layout           model
             facts            layout
-            rewrite          model layout
+            rewrite          records model layout
             provisioner
             sidecar
             config           model layout facts
@@ -49,8 +49,8 @@ class ArchitectureTest {
             chart.template   yaml
             chart.discovery  chart.template
             chart.values     records model layout rewrite config check resources yaml chart.discovery chart.template
-            chart.frame      model layout facts config check resources yaml chart.discovery chart.values
-            chart            model layout config resources yaml chart.template chart.discovery chart.values chart.frame
+            chart.frame      model layout rewrite facts config check resources yaml chart.discovery chart.values
+            chart            model layout rewrite config resources yaml chart.template chart.discovery chart.values chart.frame
             changes          records model layout facts check yaml
             plan             layout facts yaml changes
             takeover         records model layout check yaml

@@ -37,6 +37,7 @@ import java.util.function.UnaryOperator;
  * @param storageClasses the StorageClasses to generate
  * @param clusterId Kafka's cluster id
  * @param metadata additional labels and annotations for all objects
+ * @param chartSwitches the features that users of the chart can turn on
  */
 public record KafkaCluster(
         String name,
@@ -56,7 +57,8 @@ public record KafkaCluster(
         CommonPods.Settings pods,
         List<StorageClass> storageClasses,
         Optional<String> clusterId,
-        PodSettings.Metadata metadata)
+        PodSettings.Metadata metadata,
+        List<ChartSwitch> chartSwitches)
         implements CommonPods, ClusterUse {
     public KafkaCluster {
         Objects.requireNonNull(name, "name is null");
@@ -64,6 +66,7 @@ public record KafkaCluster(
         companions = List.copyOf(companions);
         listeners = List.copyOf(listeners);
         storageClasses = List.copyOf(storageClasses);
+        chartSwitches = List.copyOf(chartSwitches);
     }
 
     /**
@@ -93,7 +96,8 @@ public record KafkaCluster(
                 CommonPods.Settings.standard(),
                 List.of(),
                 Optional.empty(),
-                PodSettings.Metadata.none());
+                PodSettings.Metadata.none(),
+                List.of());
     }
 
     /**
@@ -260,6 +264,11 @@ public record KafkaCluster(
      */
     public KafkaCluster clusterId(String clusterId) {
         return Copy.withPresent(this, KafkaCluster::clusterId, clusterId);
+    }
+
+    /** Replaces the features that users of the Helm chart can turn on with values. Default: none. The manifests do not change. */
+    public KafkaCluster chartSwitches(ChartSwitch... switches) {
+        return Copy.with(this, KafkaCluster::chartSwitches, Arrays.asList(switches));
     }
 
     /**

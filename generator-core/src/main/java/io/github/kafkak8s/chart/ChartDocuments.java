@@ -15,7 +15,9 @@ import io.github.kafkak8s.layout.Layout;
 import io.github.kafkak8s.layout.Names;
 import io.github.kafkak8s.layout.PodSet;
 import io.github.kafkak8s.layout.RenderedKeys;
+import io.github.kafkak8s.model.ChartSwitch;
 import io.github.kafkak8s.model.KafkaCluster;
+import io.github.kafkak8s.model.listener.Access;
 import io.github.kafkak8s.model.listener.Listener;
 import io.github.kafkak8s.resources.ResourceSet;
 import io.github.kafkak8s.resources.provisioning.Provisioners;
@@ -112,7 +114,7 @@ final class ChartDocuments {
     /** The pod set's own object, among those that users may have added. */
     private Map<String, Object> own(
             KafkaCluster cluster, String component, String kind, Function<PodSet, String> name) {
-        String own = name.apply(podSet(cluster, component));
+        String own = podSet(cluster, component).map(name).orElseThrow();
         return of(cluster).get(component + "/" + kind + ".yaml").stream()
                 .map(Trees::map)
                 .filter(object -> Trees.map(object.get("metadata")).get("name").equals(own))
@@ -120,11 +122,15 @@ final class ChartDocuments {
                 .orElseThrow();
     }
 
-    static PodSet podSet(KafkaCluster cluster, String component) {
+    /** A function of the pods of a component, which yields null where a switch leaves them out. */
+    static Function<KafkaCluster, Object> ofPods(String component, Function<PodSet, Object> of) {
+        return cluster -> podSet(cluster, component).map(of).orElse(null);
+    }
+
+    private static Optional<PodSet> podSet(KafkaCluster cluster, String component) {
         return Layout.of(cluster).podSets().stream()
                 .filter(same -> same.component().equals(component))
-                .findFirst()
-                .orElseThrow();
+                .findFirst();
     }
 
     /** The pod in the first of these files of Jobs that a cluster has; empty if it has none of them. */
@@ -171,9 +177,16 @@ final class ChartDocuments {
     private static Optional<String> ofListener(KafkaCluster cluster, String object) {
         return cluster.listeners().stream()
                 .filter(Listener::isOutside)
-                .map(Listener::name)
-                .filter(name -> object.matches(".+-([0-9]+|bootstrap)-" + name))
-                .map(name -> object.endsWith("-bootstrap-" + name) ? name + "-bootstrap" : name)
+                .filter(listener -> object.matches(".+-([0-9]+|bootstrap)-" + listener.name()))
+                .map(listener -> {
+                    if (object.endsWith("-bootstrap-" + listener.name())) {
+                        return listener.name() + "-bootstrap";
+                    }
+                    // Where a value chooses the type, node ports have little in common with load balancers.
+                    boolean isChosen = cluster.chartSwitches().contains(ChartSwitch.EXTERNAL_ACCESS);
+                    return listener.name()
+                            + (isChosen && listener.access() instanceof Access.NodePorts ? "-nodeport" : "");
+                })
                 .findFirst();
     }
 

@@ -15,7 +15,7 @@ final class DerivedMonitoring {
     private DerivedMonitoring() {}
 
     static List<Derived<KafkaCluster>> rows(Layout layout, HelmFacts facts, String prefix) {
-        List<Derived<KafkaCluster>> rows = new ArrayList<>(users(layout));
+        List<Derived<KafkaCluster>> rows = new ArrayList<>(facts.isValue("users") ? List.of() : users(layout));
         // The alert about disks compares with it.
         if (facts.isValue("storage.size")) {
             rows.add(new Derived<>(

@@ -33,10 +33,10 @@ final class DerivedResources {
                                 + podSet.group().pods().jvm().heapPercent() + ")",
                         "heap",
                         Type.PLAIN,
-                        cluster -> Long.toString(Heap.of(ChartDocuments.podSet(cluster, component)
-                                        .group()
-                                        .pods())
-                                .toMebibytes())));
+                        ChartDocuments.ofPods(
+                                component,
+                                same -> Long.toString(
+                                        Heap.of(same.group().pods()).toMebibytes()))));
             }
             if (podSet.pool().isEmpty() && podSet.kind() != PodSet.Kind.BROKER) {
                 String own = section + "resources.limits.cpu " + section + "resources.requests.cpu";
@@ -56,9 +56,11 @@ final class DerivedResources {
                 "CPU limit",
                 Type.OPTIONAL,
                 use,
-                cluster -> CpuLimits.complete(ChartDocuments.podSet(cluster, component))
-                        .cpuLimit()
-                        .map(Cpu::toString)
-                        .orElse(""));
+                ChartDocuments.ofPods(
+                        component,
+                        same -> CpuLimits.complete(same)
+                                .cpuLimit()
+                                .map(Cpu::toString)
+                                .orElse("")));
     }
 }

@@ -28,6 +28,7 @@ import io.github.kafkak8s.model.KafkaCluster;
 import io.github.kafkak8s.model.companion.Companion;
 import io.github.kafkak8s.model.pod.Image;
 import io.github.kafkak8s.resources.pod.PodSpecs;
+import io.github.kafkak8s.rewrite.Switched;
 import io.github.kafkak8s.yaml.Yaml;
 import java.util.ArrayList;
 import java.util.List;
@@ -63,10 +64,10 @@ final class DerivedValues {
     private final List<Derived<KafkaCluster>> rows = new ArrayList<>();
 
     /** @param prefix of the names of the chart's named templates */
-    DerivedValues(KafkaCluster base, String prefix, ChartDocuments documents) {
-        this.base = base;
+    DerivedValues(KafkaCluster described, String prefix, ChartDocuments documents) {
+        this.base = Switched.fully(described);
         this.layout = Layout.of(base);
-        this.facts = new HelmFacts(layout, ChartValues.of(base), "$");
+        this.facts = new HelmFacts(layout, ChartValues.of(described), "$");
         this.prefix = prefix;
         this.documents = documents;
     }
@@ -100,6 +101,7 @@ final class DerivedValues {
         topics();
         rows.addAll(DerivedMonitoring.rows(layout, facts, prefix));
         rows.addAll(DerivedListeners.rows(layout, facts, prefix));
+        rows.addAll(DerivedSwitches.rows(facts, prefix));
         replication();
         settings(".settings", EffectiveConfig::ofBrokers, ServerProperties.PLACED);
         OmittedKeys.of(base)
@@ -123,7 +125,8 @@ final class DerivedValues {
             if (podSet.pool().isEmpty()) {
                 named.add(new Named<>(
                         prefix + "." + podSet.component() + AFFINITY,
-                        cluster -> documents.affinity(cluster, podSet.component())));
+                        ChartDocuments.ofPods(
+                                podSet.component(), same -> documents.affinity(same.cluster(), same.component()))));
             }
         }
         for (PodSet podSet : layout.podSets()) {
@@ -134,11 +137,19 @@ final class DerivedValues {
                 if (OF_ONE_ROLE.contains(file)) {
                     named.add(new Named<>(
                             name + "." + file,
-                            cluster -> documents.configFiles(cluster, component).get(file)));
+                            ChartDocuments.ofPods(
+                                    component,
+                                    same -> documents
+                                            .configFiles(same.cluster(), component)
+                                            .get(file))));
                 } else if (component.equals(PodSet.Kind.BROKER.component())) {
                     named.add(new Named<>(
                             prefix + ".files." + file,
-                            cluster -> documents.configFiles(cluster, component).get(file)));
+                            ChartDocuments.ofPods(
+                                    component,
+                                    same -> documents
+                                            .configFiles(same.cluster(), component)
+                                            .get(file))));
                 }
             }
         }

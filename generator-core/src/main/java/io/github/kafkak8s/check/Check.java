@@ -75,7 +75,8 @@ public final class Check {
             ofPods(ContainerRules::check),
             CompanionRules::check,
             ofPods(MountRules::check),
-            ofPods(PodRules::check));
+            ofPods(PodRules::check),
+            ChartSwitchRules::check);
 
     private Check() {}
 

@@ -37,6 +37,9 @@ final class MetricsRules {
                 "monitoring.label",
                 "has no effect without podMonitor(), alerts() or dashboard(). Remove it, or add one of them.");
         MetadataRules.labels(problems.at("monitoring.label"), monitoring.labels());
+        monitoring
+                .exporterConfig()
+                .ifPresent(name -> exporterConfig(layout, problems.at("monitoring.exporterConfig"), name));
         for (PodSet podSet : layout.podSets()) {
             for (String key : podSet.group().pods().metadata().annotations().keySet()) {
                 problems.addIf(
@@ -45,6 +48,20 @@ final class MetricsRules {
                         "is already set by monitoring.annotations(). Remove one of the two.");
             }
         }
+    }
+
+    private static void exporterConfig(Layout layout, Problems problems, String configMap) {
+        Monitoring monitoring = layout.cluster().monitoring();
+        NameRules.object(problems, "ConfigMap", configMap);
+        problems.addIf(
+                monitoring.hasAlerts() || monitoring.hasDashboard() || monitoring.detail() != Monitoring.Detail.BROKER,
+                "replaces the generated rules, which alerts(), dashboard() and detail(…) need. Remove it, or remove these options.");
+        problems.addIf(
+                layout.podSets().stream()
+                        .flatMap(podSet -> podSet.group().pods().additions().volumes().stream())
+                        .anyMatch(volume -> volume.name().equals(JmxExporter.OWN_CONFIG)),
+                "needs a volume named " + JmxExporter.OWN_CONFIG
+                        + ", but the pods already have one. Rename your volume.");
     }
 
     private static void port(Layout layout, Problems problems, int port) {

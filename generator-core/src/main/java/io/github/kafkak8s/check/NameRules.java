@@ -20,8 +20,8 @@ public final class NameRules {
     private static final Pattern DOMAIN =
             Pattern.compile("[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?(\\.[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?)*");
     public static final Pattern NAMESPACE = Pattern.compile("[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?");
-    private static final int LONGEST_STATEFUL_SET = 52;
-    private static final int LONGEST_LABEL = 63;
+    public static final int LONGEST_STATEFUL_SET = 52;
+    public static final int LONGEST_LABEL = 63;
     public static final int LONGEST_HOST = 253;
 
     /** The fix for a name that is not a DNS subdomain. */

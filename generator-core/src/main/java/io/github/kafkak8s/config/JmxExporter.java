@@ -4,6 +4,7 @@ import io.github.kafkak8s.layout.Heap;
 import io.github.kafkak8s.layout.PodNames;
 import io.github.kafkak8s.layout.PodSet;
 import io.github.kafkak8s.layout.Port;
+import io.github.kafkak8s.model.KafkaCluster;
 import io.github.kafkak8s.model.Metrics;
 import io.github.kafkak8s.model.pod.Additions;
 import io.github.kafkak8s.model.pod.ExtraContainer;
@@ -14,6 +15,7 @@ import io.github.kafkak8s.model.pod.Resources;
 import io.github.kafkak8s.model.unit.Cpu;
 import io.github.kafkak8s.model.unit.Size;
 import java.util.Map;
+import java.util.Optional;
 
 /** The JMX exporter in Kafka's pods: beside Kafka or inside it. */
 public final class JmxExporter {
@@ -22,7 +24,18 @@ public final class JmxExporter {
     /** Where the init container sees the volume: below /opt, its pattern could find the copy that it made before. */
     private static final String COPY_DIR = "/" + PodNames.JMX_EXPORTER;
 
+    /** The volume with the configuration of users, and where it is mounted. */
+    public static final String OWN_CONFIG = PodNames.JMX_EXPORTER + "-config";
+
+    static final String OWN_CONFIG_DIR = "/etc/" + OWN_CONFIG;
+
     private JmxExporter() {}
+
+    /** The path of the exporter's configuration. The generated file stays in the ConfigMap, for pods that have not restarted yet. */
+    static String config(KafkaCluster cluster) {
+        return (cluster.monitoring().exporterConfig().isPresent() ? OWN_CONFIG_DIR : StartScripts.CONFIG_DIR) + "/"
+                + JmxExporterConfig.FILE;
+    }
 
     /** Whether a sidecar has the exporter's agent, which needs {@link ProgramJar#SIDECAR} to read another JVM. */
     public static boolean isAgent(Metrics.JmxSidecar sidecar) {
@@ -37,40 +50,46 @@ public final class JmxExporter {
     }
 
     public static Additions of(PodSet podSet) {
-        if (podSet.isKafka() && podSet.cluster().metrics() instanceof Metrics.JmxSidecar sidecar) {
-            return sidecar(sidecar);
+        KafkaCluster cluster = podSet.cluster();
+        if (!podSet.isKafka() || cluster.metrics() instanceof Metrics.None) {
+            return Additions.none();
         }
-        return podSet.isKafka() && podSet.cluster().metrics() instanceof Metrics.JavaAgent agent
-                ? agent(agent)
-                : Additions.none();
+        Optional<String> own = cluster.monitoring().exporterConfig();
+        Additions pod = cluster.metrics() instanceof Metrics.JmxSidecar sidecar
+                ? sidecar(cluster, sidecar)
+                : agent((Metrics.JavaAgent) cluster.metrics(), own.isPresent());
+        return own.map(name -> pod.volume(PodVolume.configMap(OWN_CONFIG, name)))
+                .orElse(pod);
     }
 
     /**
      * Not a native sidecar (an init container that goes on): Kafka would not start while the exporter's image cannot be
      * pulled or its container fails.
      */
-    private static Additions sidecar(Metrics.JmxSidecar sidecar) {
+    private static Additions sidecar(KafkaCluster cluster, Metrics.JmxSidecar sidecar) {
         String heap = "-Xmx" + Heap.of(sidecar.resources().memory()).toMebibytes() + "m";
         String port = Integer.toString(sidecar.port());
-        String config = StartScripts.CONFIG_DIR + "/" + JmxExporterConfig.FILE;
+        String config = config(cluster);
         String agent = """
                 exec java %s -cp "$1:%s/%s" io.github.kafkak8s.sidecar.JmxSidecar "$1" %s %s
                 """.formatted(heap, StartScripts.CONFIG_DIR, ProgramJar.SIDECAR.file(), port, config);
         String[] command = isAgent(sidecar)
                 ? new String[] {"/bin/sh", "-c", find(sidecar.jar()) + agent}
                 : new String[] {"java", heap, "-jar", sidecar.jar(), port, config};
+        ExtraContainer container = ExtraContainer.of(PodNames.JMX_EXPORTER, sidecar.image(), sidecar.resources())
+                .command(command)
+                .port(Port.METRICS, sidecar.port())
+                .mountReadOnly(PodNames.CONFIG, StartScripts.CONFIG_DIR)
+                .mount(PodNames.TMP_METRICS, "/tmp");
+        boolean hasOwnConfig = cluster.monitoring().exporterConfig().isPresent();
         return Additions.none()
-                .container(ExtraContainer.of(PodNames.JMX_EXPORTER, sidecar.image(), sidecar.resources())
-                        .command(command)
-                        .port(Port.METRICS, sidecar.port())
-                        .mountReadOnly(PodNames.CONFIG, StartScripts.CONFIG_DIR)
-                        .mount(PodNames.TMP_METRICS, "/tmp"))
+                .container(hasOwnConfig ? container.mountReadOnly(OWN_CONFIG, OWN_CONFIG_DIR) : container)
                 .volume(PodVolume.emptyDir(PodNames.TMP_METRICS, Size.mebibytes(16)));
     }
 
     /** An init container copies the agent to a volume of the main one. */
-    private static Additions agent(Metrics.JavaAgent agent) {
-        return Additions.none()
+    private static Additions agent(Metrics.JavaAgent agent, boolean hasOwnConfig) {
+        Additions pod = Additions.none()
                 .initContainer(ExtraContainer.of(
                                 PodNames.COPY_JMX_EXPORTER,
                                 agent.image(),
@@ -80,6 +99,7 @@ public final class JmxExporter {
                 .volume(PodVolume.emptyDir(PodNames.JMX_EXPORTER, Size.mebibytes(64)))
                 .mount(new Mount(PodNames.JMX_EXPORTER, AGENT_DIR, false))
                 .port(new NamedPort(Port.METRICS, agent.port()));
+        return hasOwnConfig ? pod.mount(new Mount(OWN_CONFIG, OWN_CONFIG_DIR, true)) : pod;
     }
 
     private static String copy(String jar) {

@@ -51,9 +51,12 @@ final class JvmOptions {
      * that restarts before its turn goes on without.
      */
     static String agent(KafkaCluster cluster) {
+        String own = cluster.monitoring().exporterConfig().isPresent()
+                ? "[ ! -d " + JmxExporter.OWN_CONFIG_DIR + " ] || "
+                : "";
         return cluster.metrics() instanceof Metrics.JavaAgent agent
-                ? "agent=$([ ! -f " + StartScripts.AGENT + " ] || echo \"-javaagent:" + StartScripts.AGENT + "="
-                        + agent.port() + ":" + StartScripts.CONFIG_DIR + "/" + JmxExporterConfig.FILE + "\")\n"
+                ? "agent=$([ ! -f " + StartScripts.AGENT + " ] || " + own + "echo \"-javaagent:" + StartScripts.AGENT
+                        + "=" + agent.port() + ":" + JmxExporter.config(cluster) + "\")\n"
                 : "";
     }
 

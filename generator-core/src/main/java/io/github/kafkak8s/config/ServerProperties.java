@@ -180,7 +180,8 @@ public final class ServerProperties {
                 : podSet.kind().component();
     }
 
-    private static String voters(Layout layout) {
+    /** All controllers, as {@code controller.quorum.voters} lists them. */
+    public static String voters(Layout layout) {
         PodSet controllers = layout.controllers().orElseGet(layout::brokers);
         List<String> hosts = controllers.hosts();
         int port = layout.control().get(0).port().number();

@@ -81,6 +81,10 @@ public final class Names {
 
     /** Those that lead to these brokers: first come the addresses of the brokers, then of each pool. */
     public static List<String> addresses(PodSet brokers, Access.Addresses addresses) {
+        if (brokers.cluster().brokerPools().isEmpty()) {
+            // A chart is also probed with more or fewer addresses than brokers.
+            return addresses.each();
+        }
         int first = brokers.layout().allBrokers().stream()
                 .takeWhile(podSet -> !podSet.name().equals(brokers.name()))
                 .mapToInt(podSet -> podSet.group().count())

@@ -1,6 +1,7 @@
 package io.github.kafkak8s.rewrite;
 
 import io.github.kafkak8s.model.KafkaCluster;
+import io.github.kafkak8s.model.pod.Image;
 import io.github.kafkak8s.model.pod.ImageReference;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -17,10 +18,17 @@ public final class RegistryMirror {
 
     /** The description with each image as it is called in the mirror. Applied twice, it changes nothing more. */
     public static KafkaCluster applied(KafkaCluster cluster) {
+        return cluster.pods().registryMirror().isPresent()
+                ? AllImages.change(cluster, image -> applied(cluster, image))
+                : cluster;
+    }
+
+    /** One image as it is called in the mirror of a description. */
+    static Image applied(KafkaCluster cluster, Image image) {
         return cluster.pods()
                 .registryMirror()
-                .map(mirror -> AllImages.change(cluster, image -> image.reference(target(mirror, image.reference()))))
-                .orElse(cluster);
+                .map(mirror -> image.reference(target(mirror, image.reference())))
+                .orElse(image);
     }
 
     /** Where the mirror gets each image from, by the image's name there; nothing without a mirror. */

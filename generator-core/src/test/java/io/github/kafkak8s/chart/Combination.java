@@ -4,6 +4,7 @@ import io.github.kafkak8s.chart.discovery.Lens;
 import io.github.kafkak8s.chart.template.Type;
 import io.github.kafkak8s.chart.values.ChartValue;
 import io.github.kafkak8s.chart.values.ChartValues;
+import io.github.kafkak8s.model.ChartSwitch;
 import io.github.kafkak8s.model.KafkaCluster;
 import io.github.kafkak8s.model.Namespace;
 import io.github.kafkak8s.yaml.Yaml;
@@ -46,6 +47,37 @@ record Combination(
         return new Combination(base, values, release, name, settings);
     }
 
+    /** The values that are set although the value that they need is off. The chart refuses them, and no description has them. */
+    List<String> idle() {
+        return values.stream()
+                .filter(value -> settings.containsKey(value.path()) && !isAvailable(value))
+                .map(ChartValue::path)
+                .toList();
+    }
+
+    private boolean isAvailable(ChartValue value) {
+        return value.needs()
+                .map(path -> settings.containsKey(path) && isAvailable(value(path)))
+                .orElse(true);
+    }
+
+    Combination withoutIdle() {
+        Map<String, Object> others = new TreeMap<>(settings);
+        idle().forEach(others::remove);
+        return new Combination(base, values, release, namespace, others);
+    }
+
+    Combination with(String path, Object setting) {
+        return with(value(path), setting);
+    }
+
+    private ChartValue value(String path) {
+        return values.stream()
+                .filter(value -> value.path().equals(path))
+                .findFirst()
+                .orElseThrow();
+    }
+
     /** The description under these settings. */
     KafkaCluster cluster() {
         KafkaCluster changed = release.equals(base.name()) ? base : base.name(release);
@@ -57,12 +89,17 @@ record Combination(
                 changed = value.lens().set().apply(changed, settings.get(value.path()));
             }
         }
-        return changed;
+        // The switches have done their work.
+        return changed.chartSwitches(new ChartSwitch[0]);
     }
 
     /** As a values file; Helm merges maps with their defaults, so entries that are to go are null. */
     String valuesFile() {
         Map<String, Object> tree = new TreeMap<>();
+        if (Boolean.TRUE.equals(settings.get("externalAccess.enabled"))) {
+            // No option of the description: it always accepts the open listener of this switch.
+            put(tree, "externalAccess.acceptOpen", true);
+        }
         for (ChartValue value : values) {
             if (settings.containsKey(value.path())) {
                 put(tree, value.path(), complete(value.lens(), settings.get(value.path())));

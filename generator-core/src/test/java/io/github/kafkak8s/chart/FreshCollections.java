@@ -39,6 +39,7 @@ final class FreshCollections {
             case "tolerations" -> tolerations();
             case "peers" -> peers();
             case "topics" -> topics();
+            case "users" -> users();
             default ->
                 throw new AssertionError(
                         value.path() + " has no settings to compare with: give it some here, or in FreshSettings");
@@ -127,6 +128,9 @@ final class FreshCollections {
         Map<String, Object> texts = new TreeMap<>();
         HostileTexts.all().forEach((name, text) -> texts.put("metrics.context." + name, PropertiesText.escape(text)));
         settings.add(texts);
+        settings.add(Map.of("ssl.cipher.suites", "TLS_AES_128_GCM_SHA256"));
+        settings.add(Map.of("listener.name.external.max.connections", "7"));
+        settings.add(Map.of("listener.name.replication.max.connections", "700"));
         settings.add(Map.of("super.users", PropertiesText.escape("User:{{ .Values.x }};User:CN=\\,`b`; ")));
         return settings.stream()
                 .map(map -> known(map, value.schema()))
@@ -199,6 +203,29 @@ final class FreshCollections {
                         Map.of("name", "a", "partitions", 9_998L, "config", Map.of("segment.bytes", "1048576")),
                         Map.of("name", "b", "partitions", 1L, "deleted", false),
                         Map.of("name", "c", "config", Map.of())));
+    }
+
+    private static List<List<Map<String, Object>>> users() {
+        Map<String, Object> all = Map.of(
+                "name", "null",
+                "consumes", List.of("z-*", "*", "z-*", "__consumer_offsets"),
+                "produces", List.of("owned-a"),
+                "describes", List.of("1e3", "B", "a"),
+                "groups", List.of("a*", "b \\ {{ .c }}=#", "c"),
+                "transactionalIds", List.of("t-*"),
+                "passwordSecret", "no");
+        Map<String, Object> owner =
+                Map.of("name", "e1", "owns", List.of("owned-*"), "secret", "1e3", "passwordSecret", "no");
+        return List.of(
+                List.of(all, owner),
+                List.of(Map.of("name", "no", "consumes", List.of("a*"), "groups", List.of())),
+                List.of(),
+                List.of(all),
+                List.of(owner, owner),
+                List.of(Map.of("name", "idle", "produces", List.of())),
+                List.of(Map.of("name", "greedy", "owns", List.of("*"))),
+                List.of(Map.of("name", "reader", "consumes", List.of("a"), "secret", "a")),
+                List.of(Map.of("name", "self", "produces", List.of("*"), "passwordSecret", "self-kafka-credentials")));
     }
 
     private static List<List<Map<String, Object>>> peers() {

@@ -88,8 +88,20 @@ final class FreshSettings {
             case "heap" -> HEAPS;
             case "size" -> SIZES;
             case "rebalancing" -> List.of("", "1Mi", "50Mi", "0.5G", "100000000", "");
-            case "className", "storageClass", "defaultStorageClass", "priorityClassName" -> withEmpty(NAMES);
+            case "existingSecret",
+                    "existingConfigMap",
+                    "className",
+                    "storageClass",
+                    "defaultStorageClass",
+                    "priorityClassName" -> withEmpty(NAMES);
             case "clusterDomain", "issuer", "secret" -> NAMES;
+            case "subject" -> List.of("CN=kafka", "CN=a b,O=1e3", "OU=no,CN=null");
+            case "addresses" ->
+                List.of(
+                        List.of("no:1", "10.0.0.7:65535", "[::1]:9094"),
+                        List.of("localhost:1", "localhost:2", "x1.example:1"),
+                        List.of("0.0.0.0:1", "a:65536", "b:1"),
+                        List.of("one.example:9094"));
             case "domain" -> HOSTS;
             case "host" ->
                 Stream.concat(HOSTS.stream(), Stream.of("10.0.0.7", "::1", "2001:DB8:0:0:0:0:0:7"))

@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
 /**
  * Objects to compare: {@link ComparableObjects} whose quantities are plain numbers. A value of {@code 2048Mi} stays
  * {@code 2048Mi} in a chart, where the model writes {@code 2Gi}; to Kubernetes they are equal. Only the quantities of
- * {@code resources} count so: anywhere else a difference of spelling is a difference.
+ * {@code resources} and {@code sizeLimit} count so: anywhere else a difference of spelling is a difference.
  */
 final class NormalObjects {
     private static final Pattern DOCUMENT = Pattern.compile("^---\n", Pattern.MULTILINE);
@@ -83,6 +83,7 @@ final class NormalObjects {
             map.forEach((key, field) -> fields.put(
                     (String) key,
                     inResources && AMOUNTS.contains(key) ? amounts(field) : normal(field, key.equals("resources"))));
+            fields.computeIfPresent("sizeLimit", (key, limit) -> amount(limit));
             // The defaults of a toleration, and no operator or key with a value of anything else.
             fields.remove("operator", "Equal");
             if (fields.containsKey("key")) {

@@ -19,6 +19,7 @@ import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Compares one base's chart with its description, under many settings. */
 final class Parity {
@@ -105,8 +106,9 @@ final class Parity {
             fail(combination, "the description cannot say it: " + impossible.getMessage());
             return false;
         }
-        List<String> problems =
-                Check.problems(cluster).stream().map(Problem::toString).toList();
+        List<String> problems = Stream.concat(
+                        Check.problems(cluster).stream().map(Problem::toString), combination.idle().stream())
+                .toList();
         boolean known = problems.stream()
                 .anyMatch(problem -> !OVERLOOKED.matcher(problem).matches());
         CompletableFuture<SortedMap<String, String>> expected =

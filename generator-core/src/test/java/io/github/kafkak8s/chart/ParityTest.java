@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.kafkak8s.chart.template.Type;
 import io.github.kafkak8s.chart.values.ChartValue;
+import io.github.kafkak8s.check.Check;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -27,7 +28,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ParityTest {
     private static final long SEED = Long.getLong("parity.seed", 20_261_121);
     private static final int RANDOM = Integer.getInteger("parity.random", Thorough.rounds(10, 400));
-    private static final List<String> NAMES =
+    private static final int SWITCHED = Integer.getInteger("parity.switched", Thorough.rounds(1, 5));
+    static final List<String> NAMES =
             List.of("no", "null", "x1", "true", "e1", "a-0", "q23456789-123456789-123456789-123456789-12");
 
     @TempDir
@@ -77,7 +79,7 @@ class ParityTest {
                 continue;
             }
             boolean effect = false;
-            for (Combination start : List.of(defaults, on(name))) {
+            for (Combination start : starts(name)) {
                 // The descriptions take turns with the settings.
                 for (Object setting : FreshSettings.some(value, turn)) {
                     if (!effect) {
@@ -145,15 +147,49 @@ class ParityTest {
                         .release(NAMES.get(random.nextInt(NAMES.size())))
                         .namespace(NAMES.get(random.nextInt(NAMES.size())));
             }
-            valid += parity.compareWithSchema(combination) ? 1 : 0;
+            valid += parity.compareWithSchema(combination.withoutIdle()) ? 1 : 0;
         }
 
         parity.assertParity();
         assertThat(valid * bases().size()).as("valid combinations").isGreaterThanOrEqualTo(RANDOM);
     }
 
+    /** All switches off, each alone, any two, and all on: first with the values that they need, then with random settings. */
+    @ParameterizedTest
+    @MethodSource("switchable")
+    void switchesWithRandomSettings(String name) throws IOException {
+        Parity parity = new Parity(ChartFolder.of(name, folder.resolve("switches")));
+        Combination defaults = Combination.defaults(ChartBases.all().get(name));
+        List<Map<String, Object>> positions = SwitchPositions.of(defaults);
+        Random random = new Random(SEED ^ name.hashCode());
+
+        for (Map<String, Object> position : positions) {
+            Combination plain = SwitchPositions.set(defaults, position);
+            assertThat(Check.problems(plain.cluster())).as("%s", plain).isEmpty();
+            if (Thorough.ALL || position.isEmpty()) {
+                parity.compareWithSchema(plain);
+            }
+            for (int i = 0; i < SWITCHED; i++) {
+                // A refusal says nothing about the templates.
+                boolean valid = false;
+                for (int tries = 0; !valid && tries < 3; tries++) {
+                    valid = parity.compare(SwitchPositions.tuned(plain, random));
+                }
+            }
+        }
+
+        System.out.println("parity of switches in " + name + ": " + positions.size() + " positions, " + parity.counts()
+                + "; seed " + SEED);
+        parity.assertParity();
+    }
+
+    static List<String> switchable() {
+        return Thorough.ALL ? SwitchPositions.bases() : List.of("ready-chart");
+    }
+
     private static List<ChartValue> switches(String name) {
         return DEFAULTS.get(name).values().stream()
+                .filter(value -> !value.lens().isSwitch())
                 .filter(value ->
                         Stream.of(Type.FLAG, Type.CHOICE).anyMatch(value.lens().type()::equals))
                 .toList();
@@ -165,12 +201,15 @@ class ParityTest {
         return others.get(turn % others.size());
     }
 
-    /** With every flag on: some values have an effect only then. */
-    private static Combination on(String name) {
-        Combination on = DEFAULTS.get(name);
+    /** As described, and with every flag on: some values have an effect only then, or only in one position of a switch. */
+    private static List<Combination> starts(String name) {
+        Combination defaults = DEFAULTS.get(name);
+        Combination on = defaults;
         for (ChartValue value : switches(name)) {
             on = value.lens().type() == Type.FLAG ? on.with(value, true) : on;
         }
-        return on;
+        List<Combination> starts = new ArrayList<>(List.of(defaults, on));
+        SwitchPositions.single(defaults).forEach(position -> starts.add(SwitchPositions.set(defaults, position)));
+        return starts;
     }
 }

@@ -50,8 +50,8 @@ class MutationTest {
     /** A word that a rule asks for, and refuses anywhere else. */
     private static final String DEMANDED = "Listener.openAccepted";
 
-    /** What only rules read. */
-    private static final String LIMITS = "TopicLimits.";
+    /** What only rules or the chart read. */
+    private static final String UNRENDERED = "TopicLimits[.].*|KafkaCluster[.]chartSwitches";
 
     static final Mutations MUTATIONS = new Mutations(Map.ofEntries(
             Map.entry("KafkaCluster.clusterId", "AAAAAAAAAAAAAAAAAAAAAA"),
@@ -112,7 +112,7 @@ class MutationTest {
             var before = Generator.manifests(base.getValue());
             for (Map.Entry<String, List<Object>> mutated :
                     MUTATIONS.of(base.getValue()).entrySet()) {
-                if (mutated.getKey().startsWith(LIMITS)) {
+                if (mutated.getKey().matches(UNRENDERED)) {
                     continue;
                 }
                 int alternative = 0;
@@ -204,7 +204,7 @@ class MutationTest {
                 .filter(component -> !PodVolume.class.isAssignableFrom(component.getDeclaringRecord())
                         || !component.getName().equals("name"))
                 .map(Place::name)
-                .filter(component -> !component.equals(DEMANDED) && !component.startsWith(LIMITS))
+                .filter(component -> !component.equals(DEMANDED) && !component.matches(UNRENDERED))
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 

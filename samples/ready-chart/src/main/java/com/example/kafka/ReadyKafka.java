@@ -1,13 +1,14 @@
 package com.example.kafka;
 
 import io.github.kafkak8s.model.Brokers;
+import io.github.kafkak8s.model.ChartSwitch;
 import io.github.kafkak8s.model.KafkaCluster;
 import io.github.kafkak8s.model.KafkaClusterDefinition;
 import io.github.kafkak8s.model.KubernetesVersion;
 
 /**
- * The latest Kafka version, for users who only want the Helm chart. The default values suit a laptop. For production, install the chart
- * with the values in production.yaml.
+ * The ready-made chart in charts/kafka, for users who write no Java. It has the latest Kafka version and all switches. The default values
+ * suit a laptop.
  */
 public final class ReadyKafka implements KafkaClusterDefinition {
     @Override
@@ -16,6 +17,7 @@ public final class ReadyKafka implements KafkaClusterDefinition {
                 .namespace("kafka")
                 .kubernetes(KubernetesVersion.V1_31)
                 .brokers(Brokers.of(3))
+                .chartSwitches(ChartSwitch.values())
                 .small();
     }
 }

@@ -3,6 +3,7 @@ package io.github.kafkak8s.model.companion;
 import io.github.kafkak8s.model.KafkaCluster;
 import io.github.kafkak8s.records.Copy;
 import java.util.Collections;
+import java.util.Optional;
 import java.util.SortedMap;
 
 /**
@@ -13,9 +14,15 @@ import java.util.SortedMap;
  * @param hasDashboard whether a dashboard is generated
  * @param detail whether there are time series per broker, per topic or per partition
  * @param labels additional labels of the PodMonitor, the PrometheusRule and the dashboard's ConfigMap
+ * @param exporterConfig an existing ConfigMap with the exporter's configuration; empty for the generated configuration
  */
 public record Monitoring(
-        Discovery discovery, boolean hasAlerts, boolean hasDashboard, Detail detail, SortedMap<String, String> labels) {
+        Discovery discovery,
+        boolean hasAlerts,
+        boolean hasDashboard,
+        Detail detail,
+        SortedMap<String, String> labels,
+        Optional<String> exporterConfig) {
 
     /** How Prometheus finds the pods. */
     public enum Discovery {
@@ -70,7 +77,8 @@ public record Monitoring(
 
     /** Turns off all monitoring options. This is the default. */
     public static Monitoring none() {
-        return new Monitoring(Discovery.NONE, false, false, Detail.BROKER, Collections.emptySortedMap());
+        return new Monitoring(
+                Discovery.NONE, false, false, Detail.BROKER, Collections.emptySortedMap(), Optional.empty());
     }
 
     /** Sets how Prometheus finds the Kafka pods. */
@@ -138,6 +146,19 @@ public record Monitoring(
      */
     public Monitoring detail(Detail detail) {
         return Copy.with(this, Monitoring::detail, detail);
+    }
+
+    /**
+     * Replaces the rules of the JMX exporter with your own, for example to keep the metric names of existing dashboards. The generated
+     * alerts and dashboard need the generated rules, so you cannot combine them with this option.
+     *
+     * <p>Caution: Kafka does not start if the file is missing or invalid. For the agent, the file must not contain {@code jmxUrl} or {@code
+     * hostPort}. For a sidecar, it must contain {@code hostPort: 127.0.0.1:5555}.
+     *
+     * @param configMap an existing ConfigMap with the key {@code jmx-exporter.yaml}
+     */
+    public Monitoring exporterConfig(String configMap) {
+        return Copy.withPresent(this, Monitoring::exporterConfig, configMap);
     }
 
     /**

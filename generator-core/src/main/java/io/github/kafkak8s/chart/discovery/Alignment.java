@@ -14,6 +14,9 @@ import java.util.stream.IntStream;
 
 /** Which items of many lists are the same item: each gets an identity, unique within its list. */
 final class Alignment {
+    /** How many items of a list settings may exchange. */
+    private static final int EXCHANGED = 2;
+
     private Alignment() {}
 
     /** All keys of many sequences, each after those that precede it where it occurs, if there is such an order. */
@@ -71,6 +74,10 @@ final class Alignment {
     /** Identities of items: their position if all lists are of one length, else what tells them apart in each list. */
     static List<List<String>> ofItems(List<List<Object>> lists) {
         int longest = lists.stream().mapToInt(List::size).max().orElse(0);
+        Optional<List<List<String>>> named = byName(lists, longest);
+        if (named.isPresent()) {
+            return named.get();
+        }
         if (lists.stream().allMatch(list -> list.size() == longest)) {
             return positions(lists);
         }
@@ -100,7 +107,28 @@ final class Alignment {
         }
         List<List<String>> counted = byBeginning(texts, false);
         List<List<String>> bySection = byBeginning(texts, true);
-        return size(counted) < size(bySection) ? counted : bySection;
+        if (size(counted) < size(bySection)) {
+            return counted;
+        }
+        return size(bySection) < Integer.MAX_VALUE ? bySection : byBlock(texts);
+    }
+
+    /** For texts with optional blocks that repeat each other's lines: a line belongs to the last one that its text has only once. */
+    private static List<List<String>> byBlock(List<List<Object>> texts) {
+        Set<Object> repeated = new HashSet<>();
+        for (List<Object> lines : texts) {
+            Set<Object> seen = new HashSet<>();
+            lines.stream().filter(line -> !seen.add(line)).forEach(repeated::add);
+        }
+        List<List<String>> all = new ArrayList<>();
+        for (List<Object> lines : texts) {
+            List<String> keys = new ArrayList<>();
+            for (Object line : lines) {
+                keys.add(repeated.contains(line) && !keys.isEmpty() ? keys.get(keys.size() - 1) : line.toString());
+            }
+            all.add(counted(keys));
+        }
+        return all;
     }
 
     private static List<List<String>> byBeginning(List<List<Object>> texts, boolean sections) {
@@ -114,17 +142,25 @@ final class Alignment {
                 if (sections && line.isEmpty() && i + 1 < keys.length) {
                     keys[i] = "\n" + keys[i + 1];
                 } else {
-                    keys[i] = everywhere.contains(line) ? line : beginning(line);
+                    // Headings that are not everywhere begin alike, and are different lines.
+                    boolean isHeading =
+                            i > 0 && line.startsWith("# ") && lines.get(i - 1).equals("");
+                    keys[i] = isHeading || everywhere.contains(line) ? line : beginning(line);
                 }
             }
-            Map<String, Integer> alike = new HashMap<>();
-            List<String> identities = new ArrayList<>();
-            for (String key : keys) {
-                identities.add(key + "#" + alike.merge(key, 1, Integer::sum));
-            }
-            all.add(identities);
+            all.add(counted(List.of(keys)));
         }
         return all;
+    }
+
+    /** Keys that differ, because each has its number among those that are alike. */
+    static List<String> counted(List<String> keys) {
+        Map<String, Integer> alike = new HashMap<>();
+        List<String> identities = new ArrayList<>();
+        for (String key : keys) {
+            identities.add(key + "#" + alike.merge(key, 1, Integer::sum));
+        }
+        return identities;
     }
 
     /** How many lines there are in all; as many as can be if they have no common order. */
@@ -138,6 +174,22 @@ final class Alignment {
         int blank = line.indexOf(' ', line.length() - line.stripLeading().length());
         int end = equals >= 0 ? equals : blank;
         return end < 0 ? line : line.substring(0, end);
+    }
+
+    /** By the field {@code name}, where settings exchange a few items for others. Many names mean that a value is a part of them. */
+    private static Optional<List<List<String>>> byName(List<List<Object>> lists, int longest) {
+        List<List<String>> all = new ArrayList<>();
+        for (List<Object> list : lists) {
+            List<String> names = list.stream()
+                    .map(item -> item instanceof Map<?, ?> map && map.get("name") instanceof String name ? name : "")
+                    .toList();
+            if (names.contains("") || new HashSet<>(names).size() < names.size()) {
+                return Optional.empty();
+            }
+            all.add(names);
+        }
+        int size = size(all);
+        return size > longest && size <= longest + EXCHANGED ? Optional.of(all) : Optional.empty();
     }
 
     private static List<List<String>> positions(List<List<Object>> lists) {

@@ -20,6 +20,8 @@ public record Derived<M>(String helm, String says, Type type, Use use, Function<
     public enum Use {
         /** Explains a difference: another value, or whether something exists. */
         DIFFERENCE,
+        /** Like {@link #DIFFERENCE}, but its condition yields to others: in some places, a switch alone decides the same. */
+        FALLBACK,
         /** Replaces its value everywhere, even where the value never changes. */
         ALWAYS,
         /** Explains values, but never whether something exists: the condition of a simple value reads better. */

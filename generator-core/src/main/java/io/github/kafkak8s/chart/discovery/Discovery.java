@@ -17,6 +17,7 @@ import java.util.SortedMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -66,7 +67,14 @@ public final class Discovery<M> {
         }
         List<Point> points =
                 IntStream.range(0, models.size()).mapToObj(Point::new).toList();
-        this.scope = new Scope(points, expressions, conditions);
+        this.scope = new Scope(
+                points,
+                expressions,
+                conditions,
+                derived.stream()
+                        .filter(row -> row.use() == Use.FALLBACK)
+                        .map(Derived::helm)
+                        .collect(Collectors.toSet()));
         this.namedValues = new NamedValues(this.named, always);
     }
 
@@ -88,14 +96,22 @@ public final class Discovery<M> {
             Object[] documents = rendered.stream()
                     .map(files -> files.getOrDefault(name, List.of()))
                     .toArray();
-            TemplateNode explained = explainer(namedValues).explainBody(scope, documents, name);
-            templates.put(name, TemplatePrinter.file((TemplateNode.Items) explained));
+            templates.put(name, TemplatePrinter.file(file(documents, name)));
         });
         refuseIdleLenses(
                 String.join("", templates.values())
                         + String.join("", definitions().values()),
                 render);
         return templates;
+    }
+
+    /** A range of documents may exist only under a condition, which is then around the whole file. */
+    private TemplateNode file(Object[] documents, String name) {
+        try {
+            return explainer(namedValues).explainBody(scope, documents, name);
+        } catch (Unexplained e) {
+            return explainer(namedValues).explain(scope, documents, name);
+        }
     }
 
     /**
@@ -133,9 +149,9 @@ public final class Discovery<M> {
         }
     }
 
-    /** Whether nothing changes with another setting, neither as described nor with everything on. */
+    /** Whether nothing changes with another setting, neither with everything on nor as described. */
     private boolean isIdle(Lens<M> lens, Function<M, ?> render) {
-        return models.subList(0, 2).stream()
+        return Stream.of(models.get(1), models.get(0))
                 .allMatch(model -> Stream.concat(lens.probes().stream(), Stream.of(lens.standard()))
                         .map(setting -> render.apply(lens.set().apply(model, setting)))
                         .allMatch(render.apply(model)::equals));

@@ -27,10 +27,18 @@ final class Explainer {
     private final NamedValues named;
     private final IntFunction<String> probeNames;
 
+    /** Whether the values are lines of a text, and not leaves of a tree. */
+    private final boolean inText;
+
     /** @param probeNames what is special about a probed model, for messages */
     Explainer(NamedValues named, IntFunction<String> probeNames) {
+        this(named, probeNames, false);
+    }
+
+    private Explainer(NamedValues named, IntFunction<String> probeNames, boolean inText) {
         this.named = named;
         this.probeNames = probeNames;
+        this.inText = inText;
     }
 
     /**
@@ -74,7 +82,9 @@ final class Explainer {
             List<List<Object>> lines = Arrays.stream(values)
                     .map(text -> split.computeIfAbsent(text, Explainer::lines))
                     .toList();
-            return new TemplateNode.Lines(new Sequences(this, scope, path, Alignment::ofLines).explain(lines));
+            return new TemplateNode.Lines(
+                    new Sequences(new Explainer(named, probeNames, true), scope, path, Alignment::ofLines)
+                            .explain(lines));
         }
         return leaf(scope, values, path);
     }
@@ -188,44 +198,57 @@ final class Explainer {
     }
 
     private TemplateNode leaf(Scope scope, Object[] values, String path) {
-        Optional<TemplateNode> plain = unconditional(scope, values, path);
-        if (plain.isPresent()) {
-            return plain.get();
+        Optional<TemplateNode> found = unconditional(scope, values, path).or(() -> either(scope, values, path, 1));
+        if (found.isEmpty() && inText) {
+            found = JoinedItems.explain(new Explainer(named, probeNames), scope, values, path);
         }
+        return found.or(() -> either(scope, values, path, 2)).orElseThrow(() -> {
+            int other = 1;
+            while (values[other].equals(values[0])) {
+                other++;
+            }
+            return new Unexplained(List.of(path + " changes, and no value explains it: " + values[0] + " "
+                    + name(scope, 0) + ", " + values[other] + " " + name(scope, other)));
+        });
+    }
+
+    /** One explanation where a condition holds and another one elsewhere, with up to so many conditions inside of each other. */
+    private Optional<TemplateNode> either(Scope scope, Object[] values, String path, int depth) {
         List<Condition> conditions = new ArrayList<>();
         List<TemplateNode> found = new ArrayList<>();
         Optional<Unexplained> ambiguous = Optional.empty();
         for (Condition condition : scope.literals()) {
             try {
-                Optional<TemplateNode> then = side(scope, values, condition, path);
+                Optional<TemplateNode> then = side(scope, values, condition, path, 1);
                 Optional<TemplateNode> otherwise =
-                        then.isEmpty() ? then : side(scope, values, condition.negated(), path);
+                        then.isEmpty() ? then : side(scope, values, condition.negated(), path, depth);
                 if (otherwise.isPresent()) {
                     conditions.add(condition);
                     found.add(new TemplateNode.Either(condition, then.get(), otherwise.get()));
+                    if (depth > 1) {
+                        // Several orders of the same conditions say the same.
+                        break;
+                    }
                 }
             } catch (Unexplained e) {
                 ambiguous = Optional.of(e);
             }
         }
-        if (!found.isEmpty()) {
-            refuseRivals(scope, Scope.rivals(conditions), path);
-            return found.get(0);
+        if (found.isEmpty() && ambiguous.isPresent()) {
+            throw ambiguous.get();
         }
-        int other = 1;
-        while (values[other].equals(values[0])) {
-            other++;
-        }
-        Unexplained change = new Unexplained(List.of(path + " changes, and no value explains it: " + values[0] + " "
-                + name(scope, 0) + ", " + values[other] + " " + name(scope, other)));
-        throw ambiguous.orElse(change);
+        List<Condition> preferred = scope.preferred(conditions);
+        refuseRivals(scope, Scope.rivals(preferred), path);
+        return preferred.stream().findFirst().map(conditions::indexOf).map(found::get);
     }
 
-    private Optional<TemplateNode> side(Scope scope, Object[] values, Condition condition, String path) {
+    private Optional<TemplateNode> side(Scope scope, Object[] values, Condition condition, String path, int depth) {
         BitSet chosen = scope.truth(condition);
         Object[] some = some(values, chosen);
         Scope inside = scope.where(chosen);
-        return fixed(inside, some).or(() -> unconditional(inside, some, path));
+        return fixed(inside, some)
+                .or(() -> unconditional(inside, some, path))
+                .or(() -> depth > 1 ? either(inside, some, path, depth - 1) : Optional.empty());
     }
 
     private Optional<TemplateNode> unconditional(Scope scope, Object[] values, String path) {

@@ -18,10 +18,20 @@ import java.util.stream.Stream;
  * @param standard the setting that leaves the model as it is; integers are {@code Long}
  * @param set the model with another setting
  * @param probes other settings to try, the first of which switches most on
+ * @param isSwitch whether it decides which parts the model has, so that other lenses tune only what is there
+ * @param needs the expression of another lens; while that one is off, this one must have its standard setting
  * @param <M> type of the model
  */
 public record Lens<M>(
-        String helm, String says, Type type, Object standard, BiFunction<M, Object, M> set, List<Object> probes) {
+        String helm,
+        String says,
+        Type type,
+        Object standard,
+        BiFunction<M, Object, M> set,
+        List<Object> probes,
+        boolean isSwitch,
+        Optional<String> needs) {
+
     private static final Set<Object> OFF = Set.of(false, 0L, "", List.of(), Map.of());
 
     public Lens {
@@ -31,6 +41,17 @@ public record Lens<M>(
         if (probes.isEmpty()) {
             throw new IllegalArgumentException(helm + ": no probe differs from the standard setting, " + standard);
         }
+    }
+
+    /** A lens that does not depend on others. */
+    public Lens(
+            String helm, String says, Type type, Object standard, BiFunction<M, Object, M> set, List<Object> probes) {
+        this(helm, says, type, standard, set, probes, false, Optional.empty());
+    }
+
+    /** Whether Helm takes a setting for false. */
+    public static boolean isOff(Object setting) {
+        return OFF.contains(setting);
     }
 
     /** The setting that switches most on. */

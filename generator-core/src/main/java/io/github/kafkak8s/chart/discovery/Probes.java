@@ -2,6 +2,7 @@ package io.github.kafkak8s.chart.discovery;
 
 import io.github.kafkak8s.chart.template.Type;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +21,8 @@ public final class Probes<M> {
     private static final int CONTENTS = 10;
 
     private final List<Lens<M>> lenses;
+    /** The place of each lens in the list, by its expression. */
+    private final Map<String, Integer> numbers = new HashMap<>();
     /** What is special about a model, for messages, by the settings of all lenses. */
     private final Map<List<Object>, String> names = new LinkedHashMap<>();
 
@@ -32,17 +35,55 @@ public final class Probes<M> {
      */
     public Probes(List<Lens<M>> lenses, Set<String> needed, int combinations) {
         this.lenses = List.copyOf(lenses);
+        lenses.forEach(lens -> numbers.put(lens.helm(), numbers.size()));
         List<Object> described = lenses.stream().map(Lens::standard).toList();
         List<Object> on = lenses.stream().map(Lens::mostOn).toList();
         names.put(described, "as described");
-        names.putIfAbsent(on, "with everything on");
-        contents(described);
-        contents(on);
+        add(on, "with everything on");
+        contents(described, "as described");
+        contents(on, "with everything on");
         fromEverythingOff(needed);
         Combinations random = new Combinations(lenses, SEED);
         for (int i = 0; i < combinations; i++) {
-            names.putIfAbsent(random.next(i % 2 == 0), "with all settings at random");
+            add(random.next(i % 2 == 0), "with all settings at random");
         }
+        switched(random, combinations);
+    }
+
+    /** Some places exist only where several switches are on, which happens too seldom by chance. */
+    private void switched(Combinations combinations, int count) {
+        Random random = new Random(SEED);
+        for (int i = 0; i < count && lenses.stream().anyMatch(Lens::isSwitch); i++) {
+            List<Object> settings = combinations.next(false);
+            for (int lens = 0; lens < settings.size(); lens++) {
+                Lens<M> one = lenses.get(lens);
+                if (one.isSwitch() && one.type() == Type.FLAG) {
+                    settings.set(lens, random.nextInt(5) > 0);
+                } else if (one.isSwitch() && random.nextInt(3) == 0) {
+                    settings.set(lens, one.standard());
+                }
+            }
+            add(settings, "with most switches on and other settings at random");
+        }
+    }
+
+    /** Users cannot set what needs a lens that is off, so the templates need no condition for that. */
+    private void add(List<Object> wanted, String name) {
+        List<Object> settings = new ArrayList<>(wanted);
+        for (int lens = 0; lens < settings.size(); lens++) {
+            if (!isAvailable(lens, wanted)) {
+                settings.set(lens, lenses.get(lens).standard());
+            }
+        }
+        names.putIfAbsent(settings, name);
+    }
+
+    private boolean isAvailable(int lens, List<Object> settings) {
+        return lenses.get(lens)
+                .needs()
+                .map(numbers::get)
+                .map(needed -> !Lens.isOff(settings.get(needed)) && isAvailable(needed, settings))
+                .orElse(true);
     }
 
     /** The model under the settings of each probe: first as described, then with everything on. */
@@ -80,34 +121,34 @@ public final class Probes<M> {
             settings.add(
                     needed.contains(lens.helm()) ? lens.mostOn() : lens.off().orElse(lens.standard()));
         }
-        names.putIfAbsent(settings, "with everything off");
+        add(settings, "with everything off");
         for (int i = 0; i < lenses.size(); i++) {
             Lens<M> lens = lenses.get(i);
             if (lens.off().isPresent()) {
                 List<Object> one = new ArrayList<>(settings);
                 one.set(i, needed.contains(lens.helm()) ? lens.off().get() : lens.mostOn());
-                names.putIfAbsent(one, "with everything off and " + lens.helm() + " = " + one.get(i));
+                add(one, "with everything off and " + lens.helm() + " = " + one.get(i));
             }
         }
     }
 
     /** Changes texts, numbers and collections, but switches nothing on or off: all places of the model remain. */
-    private void contents(List<Object> from) {
+    private void contents(List<Object> from, String name) {
         Random random = new Random(SEED);
         for (int i = 0; i < CONTENTS; i++) {
             List<Object> settings = new ArrayList<>(from);
             for (int lens = 0; lens < settings.size(); lens++) {
                 List<Object> others =
-                        isSwitch(lens) ? List.of() : lenses.get(lens).likewise(settings.get(lens));
+                        decides(lens) ? List.of() : lenses.get(lens).likewise(settings.get(lens));
                 if (!others.isEmpty() && random.nextBoolean()) {
                     settings.set(lens, others.get(random.nextInt(others.size())));
                 }
             }
-            names.putIfAbsent(settings, names.get(from) + " but other texts and numbers");
+            add(settings, name + " but other texts and numbers");
         }
     }
 
-    private boolean isSwitch(int lens) {
+    private boolean decides(int lens) {
         return lenses.get(lens).type() == Type.FLAG || lenses.get(lens).type() == Type.CHOICE;
     }
 }

@@ -5,6 +5,7 @@ import io.github.kafkak8s.chart.template.Expression;
 import io.github.kafkak8s.chart.template.Point;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -18,10 +19,14 @@ final class Scope {
     private final List<Point> points;
     private final List<Expression> expressions;
     private final List<Condition> conditions;
+    /** Expressions whose conditions count only where no other condition fits. */
+    private final Set<String> fallbacks;
+
     private List<Expression> varying;
     private List<Condition> literals;
 
-    Scope(List<Point> points, List<Expression> expressions, List<Condition> conditions) {
+    Scope(List<Point> points, List<Expression> expressions, List<Condition> conditions, Set<String> fallbacks) {
+        this.fallbacks = fallbacks;
         this.points = points;
         this.expressions = expressions;
         this.conditions = conditions;
@@ -57,7 +62,15 @@ final class Scope {
         List<Condition> found = literals().stream()
                 .filter(literal -> literal.separates(there, missing))
                 .toList();
-        return found.isEmpty() ? pairs(there, missing) : found;
+        return preferred(found.isEmpty() ? pairs(there, missing) : found);
+    }
+
+    /** Of conditions that all fit, those that need no fallback, if there are any. */
+    List<Condition> preferred(List<Condition> fitting) {
+        List<Condition> direct = fitting.stream()
+                .filter(condition -> Collections.disjoint(condition.about(), fallbacks))
+                .toList();
+        return direct.isEmpty() ? fitting : direct;
     }
 
     private List<Condition> pairs(BitSet there, BitSet missing) {
@@ -116,8 +129,7 @@ final class Scope {
             BitSet probes = new BitSet();
             points.forEach(point -> probes.set(point.probe()));
             List<Condition> positive = conditions.stream()
-                    .filter(condition -> condition.holds().intersects(probes)
-                            && condition.fails().intersects(probes))
+                    .filter(condition -> condition.divides(probes))
                     .toList();
             literals = Stream.concat(positive.stream(), positive.stream().map(Condition::negated))
                     .toList();
@@ -129,7 +141,7 @@ final class Scope {
     Scope where(BitSet chosen) {
         return chosen.cardinality() == points.size()
                 ? this
-                : new Scope(chosen.stream().mapToObj(points::get).toList(), expressions, conditions);
+                : new Scope(chosen.stream().mapToObj(points::get).toList(), expressions, conditions, fallbacks);
     }
 
     /** Other points with more expressions: the inside of a range, which hides the dot and equal names of an outer one. */
@@ -140,7 +152,7 @@ final class Scope {
         expressions.stream()
                 .filter(expression -> !expression.isElement() || !hidden.contains(expression.helm()))
                 .forEach(all::add);
-        return new Scope(elements, all, conditions);
+        return new Scope(elements, all, conditions, fallbacks);
     }
 
     /** The points at which a condition holds. */

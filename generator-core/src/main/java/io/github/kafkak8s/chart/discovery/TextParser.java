@@ -3,7 +3,6 @@ package io.github.kafkak8s.chart.discovery;
 import io.github.kafkak8s.chart.template.Expression;
 import java.nio.IntBuffer;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -22,14 +21,22 @@ final class TextParser {
     private TextParser(Scope scope, String[] texts) {
         this.texts = texts;
         for (Expression expression : scope.varying()) {
-            if (expression.type().isText()) {
-                String[] hole = scope.points().stream().map(expression::textAt).toArray(String[]::new);
-                if (Arrays.stream(hole).allMatch(text -> text != null)) {
-                    expressions.add(expression);
-                    holes.add(hole);
-                }
+            if (expression.type().isText() && isInEach(scope, expression)) {
+                expressions.add(expression);
+                holes.add(scope.points().stream().map(expression::textAt).toArray(String[]::new));
             }
         }
+    }
+
+    /** Most expressions fail this at their first point, which spares trying them at each position. */
+    private boolean isInEach(Scope scope, Expression expression) {
+        for (int i = 0; i < texts.length; i++) {
+            String hole = expression.textAt(scope.points().get(i));
+            if (hole == null || !texts[i].contains(hole)) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** Texts and expressions, in turn as they follow each other; empty if there is no such reading. */

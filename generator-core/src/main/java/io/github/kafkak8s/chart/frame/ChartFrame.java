@@ -6,6 +6,8 @@ import com.hubspot.jinjava.interpret.RenderResult;
 import com.hubspot.jinjava.lib.fn.ELFunctionDefinition;
 import com.hubspot.jinjava.tree.parse.StringTokenScannerSymbols;
 import io.github.kafkak8s.chart.values.ChartValue;
+import io.github.kafkak8s.chart.values.ChartValues;
+import io.github.kafkak8s.check.Check;
 import io.github.kafkak8s.layout.Sha256;
 import io.github.kafkak8s.model.KafkaCluster;
 import io.github.kafkak8s.yaml.Yaml;
@@ -23,13 +25,16 @@ import java.util.stream.Stream;
 public final class ChartFrame {
     /** The named templates come first, since checks.yaml contains their digest. */
     private static final List<String> FILES = List.of(
+            "templates/_affinity.tpl",
             "templates/_changes.tpl",
             "templates/_clients.tpl",
             "templates/_helpers.tpl",
             "templates/_older-releases.tpl",
             "templates/_problems.tpl",
             "templates/_settings.tpl",
+            "templates/_switches.tpl",
             "templates/_topics.tpl",
+            "templates/_users.tpl",
             "templates/_upgrade.tpl",
             "templates/_values.tpl",
             "Chart.yaml",
@@ -38,11 +43,19 @@ public final class ChartFrame {
             "templates/NOTES.txt",
             "templates/checks.yaml",
             "templates/extra-objects.yaml",
-            "values.yaml");
+            "values.yaml",
+            "values-production.yaml");
 
     private static final int ENOUGH_OF_DIGEST = 12;
 
+    /** Helm itself refuses longer ones. */
+    private static final int LONGEST_RELEASE = 53;
+
+    /** The variables of the files that people read, which are about the defaults. */
+    private final Map<String, Object> described;
+    /** Those of the templates, which must know what the switches can add. */
     private final Map<String, Object> context;
+
     private final SortedMap<String, String> bodies;
 
     /**
@@ -53,8 +66,13 @@ public final class ChartFrame {
      */
     public ChartFrame(KafkaCluster cluster, Object info, List<ChartValue> values, SortedMap<String, String> bodies) {
         this.bodies = bodies;
-        this.context = new FrameContext(cluster, values).map();
-        context.put("info", info);
+        this.described = new FrameContext(cluster, values).map();
+        described.put("info", info);
+        described.put("longestName", longestName(cluster));
+        described.put("valuesFile", ValuesFile.of(values, ChartValues.sections(cluster)));
+        described.put("table", ValuesFile.table(values));
+        this.context =
+                cluster.chartSwitches().isEmpty() ? described : FrameSwitches.context(cluster, values, described);
         context.put("bodiesDigest", Sha256.hex(String.join("", bodies.values())).substring(0, ENOUGH_OF_DIGEST));
         // An upgrade is compared with what runs: these, whoever described them.
         context.put(
@@ -66,7 +84,15 @@ public final class ChartFrame {
                         .toList());
     }
 
-    /** Text by path. */
+    private static int longestName(KafkaCluster cluster) {
+        int longest = LONGEST_RELEASE;
+        while (longest > 1 && !Check.problems(cluster.name("a".repeat(longest))).isEmpty()) {
+            longest--;
+        }
+        return longest;
+    }
+
+    /** Text by path. A file that would be empty is left out. */
     public Map<String, String> files() {
         Jinjava jinjava = new Jinjava(JinjavaConfig.newBuilder()
                 .withTokenScannerSymbols(new StringTokenScannerSymbols.Builder()
@@ -91,6 +117,7 @@ public final class ChartFrame {
             }
             files.put(name.equals("helmignore") ? "." + name : name, render(jinjava, name));
         }
+        files.values().removeIf(String::isBlank);
         return files;
     }
 
@@ -105,7 +132,8 @@ public final class ChartFrame {
     }
 
     private String render(Jinjava jinjava, String name) {
-        RenderResult result = jinjava.renderForResult(template(name), context);
+        RenderResult result =
+                jinjava.renderForResult(template(name), name.startsWith("templates/") ? context : described);
         if (!result.getErrors().isEmpty()) {
             throw new IllegalStateException("the chart's frame, " + name + ": " + result.getErrors());
         }

@@ -4,7 +4,6 @@ import io.github.kafkak8s.chart.values.ChartValue;
 import io.github.kafkak8s.chart.values.ChartValues;
 import io.github.kafkak8s.chart.values.CompanionValues;
 import io.github.kafkak8s.chart.values.KnownValues;
-import io.github.kafkak8s.check.Check;
 import io.github.kafkak8s.check.LabelRules;
 import io.github.kafkak8s.check.pods.EnvironmentRules;
 import io.github.kafkak8s.check.pods.HeapRules;
@@ -25,6 +24,7 @@ import io.github.kafkak8s.model.listener.Inherited;
 import io.github.kafkak8s.model.placement.Placement;
 import io.github.kafkak8s.model.pod.Additions;
 import io.github.kafkak8s.model.pod.KafkaScripts;
+import io.github.kafkak8s.rewrite.Switched;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -33,9 +33,6 @@ import java.util.stream.Collectors;
 
 /** The variables of the frame's JinJava templates, which also call methods of {@code cluster} and {@code layout}. */
 final class FrameContext {
-    /** Helm itself refuses longer ones. */
-    private static final int LONGEST_RELEASE = 53;
-
     private final KafkaCluster cluster;
     private final Layout layout;
     private final List<ChartValue> values;
@@ -93,11 +90,11 @@ final class FrameContext {
                         .map(podSet -> templated(podSet.name(), podSet.isNamed()))
                         .toList());
         context.put("givenNames", GivenNames.of(cluster));
-        context.put("longestName", longestName());
         context.put(
                 "brokers", templated(layout.brokers().name(), layout.brokers().isNamed()));
         boolean isNamed = cluster.networking().bootstrapService().isPresent();
         new FrameListeners(layout, prefix).putTo(context, templated(Names.bootstrapService(cluster), isNamed));
+        context.put("bootstrapName", expression(Names.bootstrapService(cluster), isNamed));
         new FrameTopics(layout, facts).putTo(context, this::expression);
     }
 
@@ -115,14 +112,6 @@ final class FrameContext {
                 ? "\"" + name + "\""
                 : "printf \"%s" + name.substring(cluster.name().length()) + "\" (include \"" + prefix
                         + ".fullname\" .)";
-    }
-
-    private int longestName() {
-        int longest = LONGEST_RELEASE;
-        while (longest > 1 && !Check.problems(cluster.name("a".repeat(longest))).isEmpty()) {
-            longest--;
-        }
-        return longest;
     }
 
     private void pods(Map<String, Object> context) {
@@ -197,12 +186,11 @@ final class FrameContext {
         long waits = StopDelay.ofBrokers(cluster).toSeconds();
         context.put("waits", waits);
         context.put("leastGrace", waits + KnownValues.LEAST_SHUTDOWN);
-        context.put("valuesFile", ValuesFile.of(values, ChartValues.sections(cluster)));
-        context.put("table", ValuesFile.table(values));
         // No value makes pools small, gives a laptop's node a zone, or moves volumes to its directories.
         boolean canBeSmall = cluster.brokerPools().isEmpty()
                 && !Racks.isZone(layout.brokers())
                 && DataVolume.of(cluster).stream().noneMatch(DataVolume::isStatic);
+        context.put("isSmall", Switched.isSmall(cluster));
         context.put("small", canBeSmall ? ValuesFile.small(values) : List.of());
     }
 
@@ -254,6 +242,7 @@ final class FrameContext {
         return Map.of(
                 "section", (".Values." + path).replaceFirst("[.]$", ""),
                 "path", path,
+                "component", podSet.component(),
                 "kafka", podSet.isKafka(),
                 "heap", facts.isValue(path + "heap"),
                 "heapPercent", podSet.group().pods().jvm().heapPercent(),

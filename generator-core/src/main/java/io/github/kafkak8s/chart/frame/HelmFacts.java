@@ -13,6 +13,7 @@ import java.util.Set;
 public final class HelmFacts {
     private final Layout layout;
     private final Set<String> paths;
+    private final Set<String> switches;
     private final String root;
 
     /**
@@ -24,12 +25,19 @@ public final class HelmFacts {
     public HelmFacts(Layout layout, List<ChartValue> values, String root) {
         this.layout = layout;
         this.paths = ChartValues.paths(values);
+        this.switches = ChartValues.paths(
+                values.stream().filter(value -> value.lens().isSwitch()).toList());
         this.root = root;
     }
 
     /** Whether users of the chart can set a value. */
     public boolean isValue(String path) {
         return paths.contains(path);
+    }
+
+    /** Whether a value can turn on something that the description does not have. */
+    public boolean isSwitch(String path) {
+        return switches.contains(path);
     }
 
     /** A value, or what the description says instead. */

@@ -49,6 +49,22 @@ public final class Actions {
         if (isPlain(text)) {
             return inLine(text);
         }
+        return "{{ " + printf(text) + " | quote }}";
+    }
+
+    /** A text as the operand of a function. */
+    String operand(TemplateNode text) {
+        if (text instanceof TemplateNode.Constant constant) {
+            return Json.line(constant.tree());
+        }
+        return "("
+                + (text instanceof TemplateNode.Slot slot
+                        ? here(slot.expression().inText())
+                        : printf((TemplateNode.Text) text))
+                + ")";
+    }
+
+    private String printf(TemplateNode.Text text) {
         StringBuilder format = new StringBuilder();
         StringBuilder operands = new StringBuilder();
         for (Object part : text.parts()) {
@@ -61,7 +77,7 @@ public final class Actions {
             }
         }
         // Go reads the quotes of JSON.
-        return "{{ printf " + Json.line(format.toString()) + operands + " | quote }}";
+        return "printf " + Json.line(format.toString()) + operands;
     }
 
     /** A part of a block of text. */

@@ -15,7 +15,7 @@ import java.util.function.Predicate;
  * @param says what it is about, in a few words
  * @param about the expressions in it
  * @param holds numbers of the models in which it is true
- * @param fails numbers of all other models
+ * @param fails numbers of the models in which it is false; where its expression is not used, it is neither
  */
 public record Condition(String helm, String negation, String says, Set<String> about, BitSet holds, BitSet fails) {
 
@@ -43,12 +43,20 @@ public record Condition(String helm, String negation, String says, Set<String> a
     private static Condition where(Expression expression, String helm, String negation, Predicate<Object> test) {
         Object[] values = expression.values();
         BitSet holds = new BitSet();
+        BitSet fails = new BitSet();
         for (int i = 0; i < values.length; i++) {
-            holds.set(i, test.test(values[i]));
+            if (values[i] != null) {
+                (test.test(values[i]) ? holds : fails).set(i);
+            }
         }
-        BitSet fails = (BitSet) holds.clone();
-        fails.flip(0, values.length);
         return new Condition(helm, negation, expression.says(), Set.of(expression.helm()), holds, fails);
+    }
+
+    /** Whether it is true in some of these models, and false in all others of them. */
+    public boolean divides(BitSet models) {
+        return holds.intersects(models)
+                && fails.intersects(models)
+                && common(union(holds, fails), models).equals(models);
     }
 
     /** Whether it is true in all models of the first set, and false in all of the second one. */

@@ -61,6 +61,9 @@ public sealed interface TemplateNode {
     /** Lines of a text that ends in a line break. */
     record Lines(List<Member> members) implements TemplateNode {}
 
+    /** One line with items between its start and its end. */
+    record Joined(String start, String separator, List<Member> items, String end) implements TemplateNode {}
+
     /** A text that a named template yields. */
     record Included(String name) implements TemplateNode {}
 

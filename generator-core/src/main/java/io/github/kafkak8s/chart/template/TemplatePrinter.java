@@ -24,49 +24,59 @@ public final class TemplatePrinter {
     private final Deque<Condition> guards = new ArrayDeque<>();
     private Actions actions = Actions.OUTSIDE_OF_RANGES;
 
+    /** The name of a named text whose first line comes next. */
+    private Optional<String> starting = Optional.empty();
+
     private TemplatePrinter() {}
 
-    /** A file of documents. */
-    public static String file(TemplateNode.Items documents) {
+    /** A file of documents: a list, or either a list or an empty one. */
+    public static String file(TemplateNode documents) {
         TemplatePrinter printer = new TemplatePrinter();
+        if (documents instanceof TemplateNode.Either either) {
+            printer.open("", either.condition());
+            printer.documents((TemplateNode.Items) either.then());
+            printer.close("");
+        } else {
+            printer.documents((TemplateNode.Items) documents);
+        }
+        return printer.text();
+    }
+
+    private void documents(TemplateNode.Items documents) {
         boolean several =
                 documents.members().size() > 1 || !(documents.members().get(0) instanceof One);
-        printer.members(documents.members(), "", document -> {
+        members(documents.members(), "", document -> {
             if (several) {
-                printer.lines.add("---");
+                lines.add("---");
             }
-            printer.block(document.node(), "");
+            block(document.node(), "");
         });
-        return printer.text();
     }
 
     /** The definition of a named template. */
     public static String definition(String name, TemplateNode body) {
         TemplatePrinter printer = new TemplatePrinter();
         printer.lines.add("{{- define \"" + name + "\" -}}");
+        printer.starting = body.isMap() ? Optional.empty() : Optional.of(name);
         printer.block(body instanceof TemplateNode.Fields map ? map.unguardedFirst() : body, "");
-        if (!body.isMap()) {
-            refuseConditionalStart(name, printer.lines.get(1));
-            printer.keepBlanksAfterStart();
-        }
         // A text keeps its last line break, which is a part of it.
         printer.lines.add(body.isMap() ? "{{- end }}" : "{{ end -}}");
         return printer.text();
     }
 
     /** Each line break of a text stands before an action, and a text cannot start with one. */
-    private static void refuseConditionalStart(String name, String line) {
-        if (line.startsWith("{{-")) {
+    private void refuseAtStart() {
+        starting.ifPresent(name -> {
             throw new Unexplained(
                     List.of(name + " starts with a line that depends on a condition, which a named template"
                             + " cannot; start it with one that does not"));
-        }
+        });
     }
 
-    private void keepBlanksAfterStart() {
-        String start = lines.get(1);
-        if (start.isEmpty() || start.startsWith(" ")) {
-            lines.set(1, NOTHING + start);
+    /** Where a text starts, the last action must also take the line break after it. */
+    private void trimAtStart() {
+        if (starting.isPresent()) {
+            lines.set(lines.size() - 1, lines.get(lines.size() - 1).replaceFirst(" }}$", " -}}"));
         }
     }
 
@@ -81,67 +91,66 @@ public final class TemplatePrinter {
         return String.join("\n", lines) + "\n";
     }
 
-    /** The members of a container: neighbours share a guard, and opposites are one {@code if} with an {@code else}. */
+    /** The members of a container. Neighbours with one condition share its {@code if} and its {@code else}. */
     private void members(List<Member> members, String indent, Consumer<One> one) {
-        Optional<Condition> open = Optional.empty();
-        boolean inElse = false;
-        for (Member member : members) {
-            Optional<Condition> guard = member.guard();
-            if (!helm(guard).equals(helm(open))) {
-                boolean opposite = helm(open.map(Condition::negated)).equals(helm(guard)) && guard.isPresent();
-                inElse = opposite && !inElse;
-                if (inElse) {
-                    otherwise(indent, guard.get());
-                } else {
-                    open.ifPresent(ended -> close(indent));
-                    guard.ifPresent(condition -> open(indent, condition));
-                }
-                open = guard;
-            }
-            if (member instanceof One part) {
-                one(part, indent, one);
+        int at = 0;
+        while (at < members.size()) {
+            Branches branches =
+                    Branches.first(members.subList(at, members.size())).orElse(null);
+            if (branches != null) {
+                open(indent, branches.condition());
+                branches(branches, indent, one);
+                close(indent);
+            } else if (members.get(at) instanceof One part) {
+                one.accept(part);
             } else {
-                many(member, indent, one);
+                refuseAtStart();
+                many(members.get(at), indent, one);
             }
+            at += branches == null ? 1 : branches.size();
         }
-        open.ifPresent(ended -> close(indent));
     }
 
-    /** The comment says what it is about, but not again inside a guard that is about the same. */
+    /** The branches after their {@code if}. Where all of the second one depend on one more condition, {@code else if} spares a level. */
+    private void branches(Branches branches, String indent, Consumer<One> one) {
+        Optional<String> before = starting;
+        List<Member> others = branches.otherwise();
+        if (others.isEmpty()) {
+            refuseAtStart();
+        }
+        trimAtStart();
+        members(branches.then(), indent, one);
+        if (others.isEmpty()) {
+            return;
+        }
+        starting = before;
+        guards.pop();
+        Optional<Branches> next = Branches.first(others).filter(inner -> inner.size() == others.size());
+        if (next.isPresent()) {
+            action(indent, "{{- else if " + next.get().condition().helm() + " }}");
+            guards.push(next.get().condition());
+            branches(next.get(), indent, one);
+        } else {
+            action(indent, "{{- else }}");
+            guards.push(branches.condition().negated());
+            trimAtStart();
+            members(others, indent, one);
+        }
+    }
+
+    /** The comment says what it is about, unless the names of flags or a guard around it say the same. */
     private void open(String indent, Condition condition) {
-        if (guards.stream().noneMatch(outer -> outer.says().equals(condition.says()))) {
+        boolean isPlain = condition.about().stream().allMatch(helm -> helm.endsWith(".enabled") && !helm.contains(" "));
+        if (!isPlain && guards.stream().noneMatch(outer -> outer.says().equals(condition.says()))) {
             action(indent, Actions.comment(condition));
         }
         action(indent, "{{- if " + condition.helm() + " }}");
         guards.push(condition);
     }
 
-    private void otherwise(String indent, Condition condition) {
-        action(indent, "{{- else }}");
-        guards.pop();
-        guards.push(condition);
-    }
-
     private void close(String indent) {
         action(indent, "{{- end }}");
         guards.pop();
-    }
-
-    private static String helm(Optional<Condition> guard) {
-        return guard.map(Condition::helm).orElse("");
-    }
-
-    /** A member that has two explanations stands there twice. */
-    private void one(One member, String indent, Consumer<One> write) {
-        if (member.node() instanceof TemplateNode.Either either) {
-            open(indent, either.condition());
-            write.accept(new One(Optional.empty(), member.key(), either.then()));
-            otherwise(indent, either.condition().negated());
-            write.accept(new One(Optional.empty(), member.key(), either.otherwise()));
-            close(indent);
-        } else {
-            write.accept(member);
-        }
     }
 
     private void many(Member member, String indent, Consumer<One> one) {
@@ -153,7 +162,8 @@ public final class TemplatePrinter {
         } else if (member instanceof TemplateNode.Verbatim verbatim) {
             String all = verbatim.all().helm();
             String write = " | nindent " + indent.length() + " }}";
-            boolean isThere = guards.stream().anyMatch(guard -> guard.helm().equals(all));
+            boolean isThere = !all.contains(" ")
+                    && guards.stream().anyMatch(guard -> guard.helm().equals(all));
             action(
                     indent,
                     isThere ? "{{- toYaml " + all + write : "{{- with " + all + " }}{{ toYaml ." + write + "{{ end }}");
@@ -161,7 +171,7 @@ public final class TemplatePrinter {
             lines.add(indent + actions.range(repeated.over()));
             Actions outside = actions;
             actions = Actions.INSIDE_OF_RANGES;
-            one(new One(Optional.empty(), null, repeated.node()), indent, one);
+            members(List.of(new One(Optional.empty(), null, repeated.node())), indent, one);
             actions = outside;
             action(indent, "{{- end }}");
         }
@@ -241,9 +251,23 @@ public final class TemplatePrinter {
             lines.add(indent + actions.inLine(text));
         } else if (node instanceof TemplateNode.Slot slot) {
             action(indent, "{{ " + slot.expression().inText() + " }}");
+        } else if (node instanceof TemplateNode.Joined joined) {
+            refuseAtStart();
+            lines.add(indent + "{{- $items := list }}");
+            members(
+                    joined.items(),
+                    indent,
+                    item -> lines.add(indent + "{{- $items = append $items " + actions.operand(item.node()) + " }}"));
+            lines.add(indent + Actions.literal(joined.start()) + "{{ join \"" + joined.separator() + "\" $items }}"
+                    + joined.end());
         } else {
             throw new IllegalStateException("a line cannot be " + node);
         }
+        String line = lines.get(lines.size() - 1);
+        if (starting.isPresent() && (line.isEmpty() || line.startsWith(" "))) {
+            lines.set(lines.size() - 1, NOTHING + line);
+        }
+        starting = Optional.empty();
     }
 
     private String leaf(TemplateNode node) {

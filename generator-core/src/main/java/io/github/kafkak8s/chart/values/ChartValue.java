@@ -3,6 +3,7 @@ package io.github.kafkak8s.chart.values;
 import io.github.kafkak8s.chart.discovery.Lens;
 import io.github.kafkak8s.model.KafkaCluster;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * One value of a chart.
@@ -21,6 +22,11 @@ public record ChartValue(
         Lens<KafkaCluster> lens,
         boolean immutable,
         boolean inFrame) {
+
+    /** The path of the value without which this one must have its default. */
+    public Optional<String> needs() {
+        return lens.needs().map(helm -> helm.substring("$.Values.".length()));
+    }
 
     /** The last part of its path. */
     public String key() {

@@ -4,12 +4,14 @@ import io.github.kafkak8s.chart.discovery.Lens;
 import io.github.kafkak8s.chart.template.Type;
 import io.github.kafkak8s.layout.Layout;
 import io.github.kafkak8s.layout.PodSet;
+import io.github.kafkak8s.model.ChartSwitch;
 import io.github.kafkak8s.model.KafkaCluster;
 import io.github.kafkak8s.model.Namespace;
 import io.github.kafkak8s.model.companion.Companion;
 import io.github.kafkak8s.model.listener.Listener;
 import io.github.kafkak8s.model.storage.ClaimRetention;
 import io.github.kafkak8s.model.storage.ClaimRetention.Policy;
+import io.github.kafkak8s.rewrite.Switched;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -27,8 +29,10 @@ public final class ChartValues {
     }
 
     /** The rows of values.yaml that make sense for a description, and those that only the chart's frame reads. */
-    public static List<ChartValue> all(KafkaCluster cluster) {
-        Rows rows = new Rows("", new ArrayList<>());
+    public static List<ChartValue> all(KafkaCluster described) {
+        KafkaCluster cluster = Switched.fully(described);
+        boolean offersControllers = cluster.chartSwitches().contains(ChartSwitch.CONTROLLERS);
+        Rows rows = new Rows();
         ClusterValues all = new ClusterValues(rows, cluster);
         BrokerValues brokers = new BrokerValues(rows, cluster);
         PodValues pods = new PodValues(rows, cluster, PodSet.Kind.BROKER);
@@ -47,6 +51,10 @@ public final class ChartValues {
         pods.placement();
         brokers.shutdown();
         brokers.environment();
+        if (offersControllers) {
+            // Before the values for all pods, which must find these pods.
+            ControllerValues.addTo(rows, cluster);
+        }
         allPods.serviceAccount();
         allPods.priority();
         allPods.openShift();
@@ -54,12 +62,13 @@ public final class ChartValues {
         all.networking();
         ListenerValues.addTo(rows, cluster);
         SecurityValues.addTo(rows, cluster);
+        ExternalAccessValues.addTo(rows, cluster);
         all.disruptionBudgets();
-        MonitoringValues.addTo(rows, cluster);
+        MonitoringValues.addTo(rows, described);
         CompanionValues.addTo(rows, cluster);
         ImageValues.addTo(rows, cluster, ImageValues.RACK);
         for (PodSet podSet : Layout.of(cluster).podSets()) {
-            if (podSet.kind() != PodSet.Kind.BROKER) {
+            if (podSet.kind() != PodSet.Kind.BROKER && !offersControllers) {
                 PodValues others = new PodValues(rows, cluster, podSet.kind());
                 ImageValues.addTo(rows, cluster, section(podSet.kind()) + "image");
                 others.resources();
@@ -114,7 +123,9 @@ public final class ChartValues {
     }
 
     /** What the sections of values.yaml are about. */
-    public static Map<String, String> sections(KafkaCluster cluster) {
+    public static Map<String, String> sections(KafkaCluster described) {
+        KafkaCluster cluster = Switched.fully(described);
+        boolean offersTls = cluster.chartSwitches().contains(ChartSwitch.TLS);
         Map<String, String> sections = new LinkedHashMap<>();
         sections.put("image", "Image of Kafka.");
         sections.put("resources", "CPU and memory of each broker.");
@@ -128,8 +139,14 @@ public final class ChartValues {
         sections.put("networkPolicy", "NetworkPolicies. They work only if your network plugin enforces them.");
         sections.put("listeners", "Listeners that clients connect to.");
         for (Listener listener : Layout.of(cluster).clientListeners()) {
-            sections.put("listeners." + listener.name(), "Port " + listener.port() + ", " + listener.protocol() + ".");
+            sections.put(
+                    "listeners." + listener.name(),
+                    "Port " + listener.port() + ", "
+                            + (offersTls ? "PLAINTEXT, or SASL_SSL with tls.enabled" : listener.protocol()) + ".");
         }
+        sections.put(
+                "tls", "TLS, logins and ACLs. Decide before you install, because a later change needs a short break.");
+        sections.put("externalAccess", "A listener for clients outside Kubernetes.");
         sections.put("certificates", "TLS certificates for encryption and authentication.");
         sections.put("podDisruptionBudget", "Protection of the pods during node drains.");
         sections.put("metrics", "The JMX exporter.");
@@ -148,7 +165,11 @@ public final class ChartValues {
         sections.put("zookeeper.image", "Image of ZooKeeper.");
         sections.put("zookeeper.resources", "CPU and memory of each ZooKeeper server.");
         sections.put("zookeeper.storage", "PersistentVolumeClaims of the ZooKeeper servers.");
-        sections.put("controller", "The KRaft controllers. Their number is fixed.");
+        sections.put(
+                "controller",
+                cluster.chartSwitches().contains(ChartSwitch.CONTROLLERS)
+                        ? "Dedicated KRaft controllers. They store only metadata. For the pods that store records, use the values above."
+                        : "The KRaft controllers. Their number is fixed.");
         sections.put("controller.image", "Image of the controllers.");
         sections.put("controller.resources", "CPU and memory of each controller.");
         sections.put("controller.storage", "PersistentVolumeClaims of the controllers.");

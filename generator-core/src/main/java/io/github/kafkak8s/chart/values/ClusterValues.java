@@ -11,13 +11,16 @@ import io.github.kafkak8s.config.PropertiesText;
 import io.github.kafkak8s.config.ServerProperties;
 import io.github.kafkak8s.config.provisioning.TopicFiles;
 import io.github.kafkak8s.layout.Layout;
+import io.github.kafkak8s.model.ChartSwitch;
 import io.github.kafkak8s.model.KafkaCluster;
 import io.github.kafkak8s.model.broker.BrokerConfig;
+import io.github.kafkak8s.model.listener.TlsStep;
 import io.github.kafkak8s.model.network.Networking;
 import io.github.kafkak8s.model.provisioning.Provisioning;
 import io.github.kafkak8s.model.storage.StorageClass;
 import io.github.kafkak8s.model.unit.Size;
 import io.github.kafkak8s.records.Copy;
+import io.github.kafkak8s.rewrite.Switched;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -58,7 +61,7 @@ final class ClusterValues {
                         + " settings for brokers and controllers, as in server.properties. To remove a setting, set it to"
                         + " null. Kafka then uses its default, except for replication factors, which the chart derives from the"
                         + " number of brokers.")
-                .schema(ConfigSchema.of(cluster))
+                .schema(ConfigSchema.of(widest()))
                 .probes(ConfigProbes.of(cluster).toArray())
                 .map(
                         escaped(cluster.brokers().config().settings()),
@@ -72,6 +75,19 @@ final class ClusterValues {
                     .doc("Format of Kafka's log lines: TEXT, or JSON for log collectors.")
                     .choice(cluster.pods().logFormat(), KafkaCluster::logFormat);
         }
+    }
+
+    /**
+     * The cluster that accepts all settings that some position of the switches accepts. The chart's own checks refuse those that do not
+     * fit the chosen position.
+     */
+    private KafkaCluster widest() {
+        KafkaCluster widest = cluster.chartSwitches().contains(ChartSwitch.EXTERNAL_ACCESS)
+                ? Switched.on(cluster, ChartSwitch.EXTERNAL_ACCESS)
+                : cluster;
+        return cluster.chartSwitches().contains(ChartSwitch.TLS)
+                ? widest.security(security -> security.acls(false).step(TlsStep.USED))
+                : widest;
     }
 
     void topics() {

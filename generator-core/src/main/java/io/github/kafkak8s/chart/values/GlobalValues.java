@@ -76,15 +76,17 @@ public final class GlobalValues {
                 .toList();
     }
 
-    /** The class of a pod set's claims; empty for the default one. */
+    /** The class of a pod set's claims; empty for the default one, and null where a switch leaves the claims out. */
     public static String storageClass(KafkaCluster cluster, PodSet.Kind kind) {
-        return ((Claim) GroupChanges.of(cluster, kind).storage()).storageClass().orElse("");
+        return GroupChanges.has(cluster, kind) && GroupChanges.of(cluster, kind).storage() instanceof Claim claim
+                ? claim.storageClass().orElse("")
+                : null;
     }
 
     private static KafkaCluster claims(KafkaCluster cluster, List<PodSet.Kind> kinds, UnaryOperator<Claim> change) {
         KafkaCluster changed = cluster;
         for (PodSet.Kind kind : kinds) {
-            changed = GroupChanges.change(changed, kind, group -> group.storage(change.apply((Claim) group.storage())));
+            changed = GroupChanges.claims(changed, kind, change);
         }
         return changed;
     }

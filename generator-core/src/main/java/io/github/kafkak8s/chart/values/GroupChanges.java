@@ -9,6 +9,7 @@ import io.github.kafkak8s.model.KRaft;
 import io.github.kafkak8s.model.KafkaCluster;
 import io.github.kafkak8s.model.PodGroup;
 import io.github.kafkak8s.model.PodSettings;
+import io.github.kafkak8s.model.storage.Claim;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -26,9 +27,25 @@ final class GroupChanges {
                 .group();
     }
 
-    /** The cluster with another group in the place of the one of this pod set. */
+    /** Whether there are such pods, which a switch may leave out. */
+    static boolean has(KafkaCluster cluster, PodSet.Kind kind) {
+        return Layout.of(cluster).podSets().stream().anyMatch(podSet -> podSet.kind() == kind);
+    }
+
+    /** The cluster with other claims of a pod set; the same where a switch has replaced them. */
+    static KafkaCluster claims(KafkaCluster cluster, PodSet.Kind kind, UnaryOperator<Claim> change) {
+        return change(
+                cluster,
+                kind,
+                group -> group.storage() instanceof Claim claim ? group.storage(change.apply(claim)) : group);
+    }
+
+    /** The cluster with another group in the place of the one of this pod set, if it has one. */
     static KafkaCluster change(
             KafkaCluster cluster, PodSet.Kind kind, Function<PodGroup<?>, ? extends PodGroup<?>> change) {
+        if (!has(cluster, kind)) {
+            return cluster;
+        }
         PodGroup<?> changed = change.apply(of(cluster, kind));
         if (changed instanceof Brokers brokers) {
             return cluster.brokers(brokers);

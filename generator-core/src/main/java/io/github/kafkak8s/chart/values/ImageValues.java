@@ -118,7 +118,8 @@ public record ImageValues(
         boolean hosted = ImageReference.of(repository)
                 .filter(own -> !own.registry().isEmpty())
                 .isPresent();
-        String path = image.repository().substring(0, image.repository().length() - replaced);
+        String path =
+                image.repository().substring(0, Math.max(0, image.repository().length() - replaced));
         return hosted ? image.registry("").repository(repository) : image.repository(path + repository);
     }
 

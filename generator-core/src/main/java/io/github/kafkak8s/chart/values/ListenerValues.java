@@ -13,8 +13,9 @@ import io.github.kafkak8s.model.network.NetworkPeer;
 import io.github.kafkak8s.model.network.Networking;
 import io.github.kafkak8s.model.network.ServiceType;
 import io.github.kafkak8s.records.Copy;
+import io.github.kafkak8s.rewrite.Switched;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
@@ -35,49 +36,64 @@ final class ListenerValues {
         for (Listener listener : Layout.of(cluster).clientListeners()) {
             String name = listener.name();
             Rows rows = all.in("listeners." + name + ".");
-            rows.at("peers", "peers of the listener " + name)
-                    .doc("Clients that may connect to port " + listener.port()
-                            + ", in addition to the cluster's own pods."
-                            + " Each entry is a namespaceSelector, podSelector or ipBlock, as in a NetworkPolicy. An empty podSelector"
-                            + " selects all pods in the release's namespace. An empty list allows all clients.")
-                    .schema(Peers.schema())
-                    .probes(Peers.probes().toArray())
-                    .trees(
-                            Peers.trees(listener.peers()),
-                            (before, trees) -> changed(
-                                    before, name, one -> trees.isEmpty() ? one.anyPeer() : one.peers(Peers.of(trees))));
+            peers(rows, listener, "port " + listener.port());
             if (listener.access() instanceof Access.NodePorts ports) {
                 nodePorts(rows, listener, ports);
             } else if (listener.access() instanceof Access.ByName names) {
-                rows.at("domain", "domain of the listener " + name)
-                        .doc(
-                                "DNS domain for external clients. Each broker advertises its pod name in this domain."
-                                        + " If you change the domain, external clients are cut off until all brokers have restarted.")
-                        .schema(Schemas.HOST)
-                        .probes(name + "-1.example.com", name + ".k8s.example.net")
-                        .text(Type.TEXT, names.domain(), access(name, Access.ByName.class, Access.ByName::domain));
-            }
-            if (listener.access() instanceof Access.LoadBalancers balancers) {
-                rows.at("annotations", "annotations of the load balancers of " + name)
-                        .doc("Annotations of the listener's LoadBalancer Services.")
-                        .schema(Schemas.annotations(
-                                "^external-dns\\.alpha\\.kubernetes\\.io/hostname$", Schemas.SET_BY_CHART, Set.of()))
-                        .entries(
-                                balancers.annotations(),
-                                access(
-                                        name,
-                                        Access.LoadBalancers.class,
-                                        (before, some) -> Copy.with(before, Access.LoadBalancers::annotations, some)));
+                domain(rows, name, names);
             }
         }
     }
 
-    private static void nodePorts(Rows rows, Listener listener, Access.NodePorts ports) {
+    static void peers(Rows rows, Listener listener, String port) {
+        String name = listener.name();
+        rows.at("peers", "peers of the listener " + name)
+                .doc("Clients that may connect to " + port + ", in addition to the cluster's own pods."
+                        + " Each entry is a namespaceSelector, podSelector or ipBlock, as in a NetworkPolicy. An empty podSelector"
+                        + " selects all pods in the release's namespace. An empty list allows all clients.")
+                .schema(Peers.schema())
+                .probes(Peers.probes().toArray())
+                .trees(
+                        Peers.trees(listener.peers()),
+                        (before, trees) -> changed(
+                                before, name, one -> trees.isEmpty() ? one.anyPeer() : one.peers(Peers.of(trees))));
+    }
+
+    /** The domain, and the annotations of load balancers. */
+    static void domain(Rows rows, String name, Access.ByName names) {
+        rows.at("domain", "domain of the listener " + name)
+                .doc("DNS domain for external clients. Each broker advertises its pod name in this domain."
+                        + " If you change the domain, external clients are cut off until all brokers have restarted.")
+                .schema(orEmpty(names.domain(), Schemas.HOST))
+                .probes(name + "-1.example.com", name + ".k8s.example.net")
+                .text(Type.TEXT, names.domain(), access(name, Access.ByName.class, Access.ByName::domain));
+        if (names instanceof Access.LoadBalancers balancers) {
+            rows.at("annotations", "annotations of the load balancers of " + name)
+                    .doc("Annotations of the listener's LoadBalancer Services.")
+                    .schema(Schemas.annotations(
+                            "^external-dns\\.alpha\\.kubernetes\\.io/hostname$", Schemas.SET_BY_CHART, Set.of()))
+                    .entries(
+                            balancers.annotations(),
+                            access(
+                                    name,
+                                    Access.LoadBalancers.class,
+                                    (before, some) -> Copy.with(before, Access.LoadBalancers::annotations, some)));
+        }
+    }
+
+    /** A listener that is switched off has no address yet. */
+    private static Map<String, Object> orEmpty(String standard, Map<String, Object> text) {
+        return standard.isEmpty()
+                ? Schemas.pattern(text.get("pattern") + "|^$", (String) text.get("description"))
+                : text;
+    }
+
+    static void nodePorts(Rows rows, Listener listener, Access.NodePorts ports) {
         String name = listener.name();
         rows.at("host", "host of the listener " + name)
                 .doc("DNS name or IP address that leads to one or more nodes. All brokers advertise it to external"
                         + " clients. If you change it, external clients are cut off until all brokers have restarted.")
-                .schema(listener.isEncrypted() ? Schemas.CERTIFIED_ADDRESS : Schemas.ADDRESS)
+                .schema(orEmpty(ports.host(), listener.isEncrypted() ? Schemas.CERTIFIED_ADDRESS : Schemas.ADDRESS))
                 .probes(
                         "nodes-" + name + ".example.com",
                         name + "-2.example.net",
@@ -130,21 +146,21 @@ final class ListenerValues {
                 .orElseThrow();
     }
 
-    private static <A extends Access, T> BiFunction<KafkaCluster, T, KafkaCluster> access(
+    static <A extends Access, T> BiFunction<KafkaCluster, T, KafkaCluster> access(
             String listener, Class<A> type, BiFunction<A, T, Access> change) {
-        return (cluster, setting) ->
-                changed(cluster, listener, one -> one.access(change.apply(type.cast(one.access()), setting)));
+        return (cluster, setting) -> changed(
+                cluster,
+                listener,
+                one -> type.isInstance(one.access())
+                        ? one.access(change.apply(type.cast(one.access()), setting))
+                        : one);
     }
 
-    private static KafkaCluster changed(KafkaCluster cluster, String name, UnaryOperator<Listener> change) {
+    static KafkaCluster changed(KafkaCluster cluster, String name, UnaryOperator<Listener> change) {
         return changed(cluster, listener -> listener.name().equals(name) ? change.apply(listener) : listener);
     }
 
     private static KafkaCluster changed(KafkaCluster cluster, UnaryOperator<Listener> change) {
-        return cluster.listeners(Layout.of(cluster).clientListeners().stream()
-                        .map(change)
-                        .toArray(Listener[]::new))
-                // Its peers are those of the listener now.
-                .networking(before -> Copy.with(before, Networking::defaultPeers, Optional.empty()));
+        return Switched.listeners(cluster, all -> all.stream().map(change).toList());
     }
 }

@@ -4,15 +4,19 @@ import io.github.kafkak8s.chart.template.Type;
 import io.github.kafkak8s.chart.values.schema.Schemas;
 import io.github.kafkak8s.chart.values.trees.Tolerations;
 import io.github.kafkak8s.layout.PodSet;
+import io.github.kafkak8s.model.ChartSwitch;
 import io.github.kafkak8s.model.KafkaCluster;
 import io.github.kafkak8s.model.PodGroup;
 import io.github.kafkak8s.model.placement.Placement;
 import io.github.kafkak8s.model.placement.Topology;
 import io.github.kafkak8s.model.pod.Resources;
 import io.github.kafkak8s.model.storage.Claim;
+import io.github.kafkak8s.model.storage.EmptyDir;
+import io.github.kafkak8s.model.storage.Storage;
 import io.github.kafkak8s.model.unit.Cpu;
 import io.github.kafkak8s.model.unit.Size;
 import io.github.kafkak8s.records.Copy;
+import io.github.kafkak8s.rewrite.Switched;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -28,10 +32,12 @@ final class PodValues {
     private final Rows rows;
     private final PodSet.Kind kind;
     private final PodGroup<?> group;
+    private final boolean offersEmptyDir;
 
     PodValues(Rows rows, KafkaCluster cluster, PodSet.Kind kind) {
         this.rows = rows.in(ChartValues.section(kind));
         this.kind = kind;
+        this.offersEmptyDir = cluster.chartSwitches().contains(ChartSwitch.EMPTY_DIR);
         this.group = GroupChanges.of(cluster, kind);
     }
 
@@ -110,8 +116,21 @@ final class PodValues {
                     .text(
                             hasUnit ? Type.PLAIN : Type.TEXT,
                             size,
-                            claim((before, other) -> before.size(Size.of(other))));
+                            group((before, other) -> before.storage(sized(before.storage(), Size.of(other)))));
         }
+        if (kind == PodSet.Kind.BROKER && offersEmptyDir) {
+            rows.at("storage.persistent", "persistent storage")
+                    .doc(
+                            "Whether to store data in PersistentVolumeClaims. If false, brokers and controllers use emptyDir volumes of the"
+                                    + " same size, and each pod loses its data when it is deleted. Use false only for tests. You cannot change"
+                                    + " this value after the installation.")
+                    .switches()
+                    .enabled(before -> Switched.on(before, ChartSwitch.EMPTY_DIR));
+        }
+    }
+
+    private static Storage sized(Storage storage, Size size) {
+        return storage instanceof EmptyDir emptyDir ? emptyDir.sizeLimit(size) : ((Claim) storage).size(size);
     }
 
     /** Whether claims may be of any class: they are neither for volumes without one, nor for those with certain labels. */
@@ -172,7 +191,7 @@ final class PodValues {
     }
 
     private <T> BiFunction<KafkaCluster, T, KafkaCluster> claim(BiFunction<Claim, T, Claim> change) {
-        return group((before, setting) -> before.storage(change.apply((Claim) before.storage(), setting)));
+        return (cluster, setting) -> GroupChanges.claims(cluster, kind, before -> change.apply(before, setting));
     }
 
     private <T> BiFunction<KafkaCluster, T, KafkaCluster> placement(BiFunction<Placement, T, Placement> change) {

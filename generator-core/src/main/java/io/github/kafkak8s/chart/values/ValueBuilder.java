@@ -24,10 +24,13 @@ final class ValueBuilder {
     private final String says;
     private String doc = "";
     private boolean immutable;
+    private boolean isSwitch;
+    private final Optional<String> needs;
     private Map<String, Object> schema = Map.of();
     private final List<Object> probes = new ArrayList<>();
 
-    ValueBuilder(List<ChartValue> rows, String path, String says) {
+    ValueBuilder(List<ChartValue> rows, String path, String says, Optional<String> needs) {
+        this.needs = needs;
         this.rows = rows;
         this.path = path;
         this.says = says;
@@ -46,6 +49,17 @@ final class ValueBuilder {
     ValueBuilder immutable(String instead) {
         this.immutable = true;
         return doc(doc + " An upgrade alone cannot change this value." + (instead.isEmpty() ? "" : " " + instead));
+    }
+
+    /** A value that decides which pods, listeners or objects there are. */
+    ValueBuilder switches() {
+        this.isSwitch = true;
+        return this;
+    }
+
+    /** A flag that is false, with the cluster that true makes. */
+    void offered(UnaryOperator<KafkaCluster> with) {
+        switches().flag(false, (cluster, on) -> on ? with.apply(cluster) : cluster);
     }
 
     ValueBuilder schema(Map<String, Object> schema) {
@@ -124,16 +138,28 @@ final class ValueBuilder {
 
     /** A value that only the chart's frame reads. */
     void inFrame(Type type, Object standard) {
-        Lens<KafkaCluster> none =
-                new Lens<>("$.Values." + path, says, type, standard, (cluster, setting) -> cluster, List.of(says));
+        Lens<KafkaCluster> none = new Lens<>(
+                "$.Values." + path,
+                says,
+                type,
+                standard,
+                (cluster, setting) -> cluster,
+                List.of(says),
+                false,
+                needed());
         rows.add(new ChartValue(path, doc, schema, none, immutable, true));
+    }
+
+    private Optional<String> needed() {
+        return needs.map("$.Values."::concat);
     }
 
     private <T> void add(
             Type type, Object standard, Function<Object, T> read, BiFunction<KafkaCluster, T, KafkaCluster> set) {
         BiFunction<KafkaCluster, Object, KafkaCluster> change =
                 (cluster, setting) -> set.apply(cluster, read.apply(setting));
-        Lens<KafkaCluster> lens = new Lens<>("$.Values." + path, says, type, standard, change, probes);
+        Lens<KafkaCluster> lens =
+                new Lens<>("$.Values." + path, says, type, standard, change, probes, isSwitch, needed());
         rows.add(new ChartValue(path, doc, schema, lens, immutable, false));
     }
 }

@@ -22,7 +22,8 @@ public final class ListenerRules {
     /** Names of other ports, and of the cluster's own certificates. */
     private static final List<String> TAKEN = List.of("controller", "metrics", "replication", TlsSecret.CLUSTER);
 
-    private static final Map<Integer, String> TAKEN_PORTS = Map.of(
+    /** The ports that the pods use themselves, each with its purpose after "the port". */
+    public static final Map<Integer, String> TAKEN_PORTS = Map.of(
             Port.REPLICATION_TLS.number(),
             "for connections between brokers",
             Port.CONTROLLER_TLS.number(),

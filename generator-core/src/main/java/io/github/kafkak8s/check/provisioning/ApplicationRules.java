@@ -24,15 +24,16 @@ import java.util.stream.Stream;
 /** Checks the names, logins and topics of applications. */
 public final class ApplicationRules {
     /** Of Secrets, and of certificates, whose common names have at most 64 characters. */
-    private static final Pattern NAME = Pattern.compile("[a-z]([a-z0-9-]{0,61}[a-z0-9])?");
+    public static final Pattern NAME = Pattern.compile("[a-z]([a-z0-9-]{0,61}[a-z0-9])?");
 
-    private static final Pattern TOPIC = Pattern.compile("[A-Za-z0-9._-]+[*]?|[*]");
+    /** The name of a topic, or a prefix. */
+    public static final Pattern TOPIC = Pattern.compile("[A-Za-z0-9._-]+[*]?|[*]");
 
     /** Groups and transactional ids can be any text, but a comma is between two. */
-    private static final Pattern OTHER = Pattern.compile("[!-+\\--~]([ -+\\--~]*[!-+\\--~])?");
+    public static final Pattern OTHER = Pattern.compile("[!-+\\--~]([ -+\\--~]*[!-+\\--~])?");
 
     /** What several applications may use at once. */
-    private static final Set<Use> SHARED = Set.of(Use.CONSUMES, Use.PRODUCES, Use.DESCRIBES);
+    public static final Set<Use> SHARED = Set.of(Use.CONSUMES, Use.PRODUCES, Use.DESCRIBES);
 
     /** The problem of an application or a companion if all listeners have inherited logins. */
     public static final String WITHOUT_TLS =

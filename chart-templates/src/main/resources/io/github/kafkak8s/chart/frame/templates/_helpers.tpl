@@ -27,7 +27,13 @@ counts. Argument: the indentation, maps.
 {{- /* Names of the StatefulSets, each in a line. */}}
 {{- define "[= prefix =].statefulSets" }}
 [% for statefulSet in statefulSets %]
+[% if loop.first and facts.isSwitch("controller.enabled") %]
+{{- if .Values.controller.enabled }}
 [= statefulSet =]
+{{- end }}
+[% else %]
+[= statefulSet =]
+[% endif %]
 [% endfor %]
 {{- end }}
 
@@ -74,21 +80,6 @@ Argument: the root, a section with className. */}}
 {{- $global.storageClass | default (last .).className | default $global.defaultStorageClass | default "" }}
 {{- end }}
 
-{{- /* Affinity of pods: each part of the value replaces that of the chart, or removes it if it is empty. Argument: the chart's as YAML, the value. */}}
-{{- define "[= prefix =].affinity" -}}
-{{- $affinity := (first . | fromYaml).affinity | default dict }}
-{{- range $part, $rules := last . }}
-{{- $affinity = omit $affinity $part }}
-{{- if $rules }}
-{{- $_ := set $affinity $part $rules }}
-{{- end }}
-{{- end }}
-{{- with $affinity -}}
-affinity:
-  {{- toYaml . | nindent 2 }}
-{{- end }}
-{{- end }}
-
 {{- /* Bytes of a quantity such as 8Gi or 1.5Gi, which the API server returns in thousandths if it has such; or of a number, which may be 1e+09 for Helm. */}}
 {{- define "[= prefix =].bytes" -}}
 {{- $units := dict "m" 0.001 "" 1 "Ki" 1024 "Mi" 1048576 "Gi" 1073741824 "Ti" 1099511627776 "Pi" 1125899906842624 "k" 1000 "M" 1000000 "G" 1000000000 "T" 1000000000000 "P" 1000000000000000 }}
@@ -126,7 +117,7 @@ Argument: the root, the own limit, the request. */}}
 {{- min 6144 (div (mul $memory (index . 1)) 100) | max 1 }}
 {{- end }}
 {{- end }}
-[% if "LoadBalancers" in accesses %]
+[% if "LoadBalancers" in accesses or facts.isSwitch("externalAccess.enabled") %]
 
 {{- /* The ranges of addresses among the peers of a listener, as JSON. */}}
 {{- define "[= prefix =].sourceRanges" -}}
@@ -139,7 +130,7 @@ Argument: the root, the own limit, the request. */}}
 {{- toJson $ranges }}
 {{- end }}
 [% endif %]
-[% if "NodePorts" in accesses %]
+[% if "NodePorts" in accesses or facts.isSwitch("externalAccess.enabled") %]
 
 {{- /* A host and the colon before its port: an IPv6 address has brackets there. */}}
 {{- define "[= prefix =].beforePort" -}}

@@ -5,6 +5,9 @@
 {{- range .valueProblems }}
 {{ . }}
 {{- end }}
+[% if cluster.chartSwitches() %]
+{{- include "[= prefix =].switchProblems" . }}
+[% endif %]
 {{- if hasPrefix "svc." .Values.clusterDomain }}
 clusterDomain: begins with svc, which Service names already contain, so pods could not find each other. Remove the leading "svc."
 {{- end }}
@@ -74,7 +77,7 @@ image.repository: {{ .Values.image.repository }} does not have Kafka in the dire
 config.{{ $copies }}: {{ get $config $copies }} exceeds the number of brokers, {{ $count }}, so Kafka cannot create the topic that lists remote segments. Use at most {{ $count }}, or remove it
 {{- end }}
 [% for pods in withoutPlugins %]
-{{- if and [= "" if plugin.mounted else '(get (.Values.env | default dict) "CLASSPATH" | default "" | trim) ' =](regexMatch "[= plugin.image =]" [= pods.repository =]) }}
+{{- if and [= ".Values.controller.enabled " if facts.isSwitch("controller.enabled") else "" =][= "" if plugin.mounted else '(get (.Values.env | default dict) "CLASSPATH" | default "" | trim) ' =](regexMatch "[= plugin.image =]" [= pods.repository =]) }}
 {{- include "[= prefix =].pluginProblems" (list "[= pods.name =]" (include "[= prefix =].[= pods.settings =]" . | fromJson)) }}
 {{- end }}
 [% endfor %]
@@ -109,7 +112,11 @@ env.{{ $name }}: sets the heap of every JVM of the pod, regardless of the memory
 env.{{ $name }}: chooses a garbage collector for every JVM of the pod. The probes use a different collector, and would fail. Use garbageCollector in the description instead
 {{- end }}
 {{- end }}
-{{- range $path, $annotations := dict "commonAnnotations" .Values.commonAnnotations "podAnnotations" .Values.podAnnotations "service.annotations" .Values.service.annotations "serviceAccount.annotations" .Values.serviceAccount.annotations[% for listener in listeners %][% if listener.access == "LoadBalancers" %] "listeners.[= listener.name =].annotations" .Values.listeners.[= listener.name =].annotations[% endif %][% endfor %] }}
+[% set hasExternal = facts.isSwitch("externalAccess.enabled") %]
+[% if hasExternal %]
+{{- $ofBalancers := ternary .Values.externalAccess.annotations dict (and .Values.externalAccess.enabled (eq .Values.externalAccess.type "LoadBalancer")) }}
+[% endif %]
+{{- range $path, $annotations := dict [= '"externalAccess.annotations" $ofBalancers ' if hasExternal else "" =]"commonAnnotations" .Values.commonAnnotations "podAnnotations" .Values.podAnnotations "service.annotations" .Values.service.annotations "serviceAccount.annotations" .Values.serviceAccount.annotations[% for listener in listeners %][% if listener.access == "LoadBalancers" %] "listeners.[= listener.name =].annotations" .Values.listeners.[= listener.name =].annotations[% endif %][% endfor %] }}
 {{- $bytes := 0 }}
 {{- range $key, $text := $annotations }}
 {{- $bytes = add $bytes (len $key) (len $text) }}
@@ -121,7 +128,7 @@ env.{{ $name }}: chooses a garbage collector for every JVM of the pod. The probe
 {{ $path }}: contain {{ $bytes }} bytes, but Kubernetes allows at most [= mostAnnotations =] per object. Shorten or remove annotations
 {{- end }}
 {{- end }}
-{{- range $pair := list (list "podLabels" .Values.podLabels .Values.commonLabels) (list "service.annotations" .Values.service.annotations .Values.commonAnnotations)[% for listener in listeners %][% if listener.access == "LoadBalancers" %] (list "listeners.[= listener.name =].annotations" .Values.listeners.[= listener.name =].annotations .Values.commonAnnotations)[% endif %][% endfor %] (list "serviceAccount.annotations" .Values.serviceAccount.annotations .Values.commonAnnotations) }}
+{{- range $pair := list [= '(list "externalAccess.annotations" $ofBalancers .Values.commonAnnotations) ' if hasExternal else "" =](list "podLabels" .Values.podLabels .Values.commonLabels) (list "service.annotations" .Values.service.annotations .Values.commonAnnotations)[% for listener in listeners %][% if listener.access == "LoadBalancers" %] (list "listeners.[= listener.name =].annotations" .Values.listeners.[= listener.name =].annotations .Values.commonAnnotations)[% endif %][% endfor %] (list "serviceAccount.annotations" .Values.serviceAccount.annotations .Values.commonAnnotations) }}
 {{- range $key, $value := index $pair 1 }}
 {{- if hasKey (index $pair 2 | default dict) $key }}
 {{ first $pair }}: {{ $key }} is already set for all objects, in commonLabels or commonAnnotations. Set it in only one place
@@ -203,6 +210,10 @@ storageClass.create: has no effect for [= class.name =], because no volume claim
 [% endfor %]
 [% for group in groups %]
 {{- with [= group.section =] }}
+{{- /* Selectors that do not mention Kafka may be meant for other pods. The notes warn of those. */}}
+{{- if and (toJson (.affinity).podAntiAffinity | regexMatch `"(cp-)?kafka"`) (include "[= prefix =].missesOwnPods" (list $ . "[= group.component =]")) }}
+[= group.path =]affinity.podAntiAffinity: replaces the chart's own rule, but selects none of the [= group.component =] pods, so they could share a node. Remove it, and set [= group.path =]podAntiAffinity to required or preferred. If you mean other pods, set [= group.path =]podAntiAffinity to none
+{{- end }}
 {{- $limit := toString .resources.limits.memory }}
 {{- $memory := include "[= prefix =].bytes" $limit | int64 }}
 {{- with .resources.requests.memory }}

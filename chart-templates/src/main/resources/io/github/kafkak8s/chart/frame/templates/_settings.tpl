@@ -38,6 +38,10 @@
 {{ $path }}.log.retention.ms: deletes every record after less than a second. If you mean hours, set log.retention.hours to {{ get $own "log.retention.ms" }} instead
 {{- end }}
 {{- $authorizer := get $all "authorizer.class.name" | trim }}
+[% if facts.isSwitch("tls.enabled") %]
+{{- /* With TLS, another check refuses these settings. */}}
+{{- if $root.Values.tls.enabled }}{{ $authorizer = "" }}{{ end }}
+[% endif %]
 {{- if and (hasKey $own "authorizer.class.name") (eq $authorizer "[= wrongAuthorizer =]") }}
 {{ $path }}.authorizer.class.name: does not work with this cluster's metadata mode (KRaft or ZooKeeper). Use [= authorizer =]
 {{- end }}
@@ -54,8 +58,13 @@
 {{ $path }}.[= tieredStorage =]: does not work without remote.log.storage.manager.class.name, the class that stores segments. Set that class
 {{- end }}
 {{- $listener := get $all "remote.log.metadata.manager.listener.name" | trim | upper }}
-{{- if and (hasKey $own "remote.log.metadata.manager.listener.name") (not (has $listener (list[% for name in remote.listeners %] "[= name =]"[% endfor %]))) }}
-{{ $path }}.remote.log.metadata.manager.listener.name: {{ printf "%q" $listener }} is not a listener of the brokers, so they would not start. Remove the setting, or use one of [= remote.listeners | join(', ') =]
+[% if facts.isSwitch("tls.enabled") or facts.isSwitch("externalAccess.enabled") %]
+{{- $listeners := include "[= prefix =].brokerListeners" $root | fromJsonArray }}
+[% else %]
+{{- $listeners := list[% for name in remote.listeners %] "[= name =]"[% endfor %] }}
+[% endif %]
+{{- if and (hasKey $own "remote.log.metadata.manager.listener.name") (not (has $listener $listeners)) }}
+{{ $path }}.remote.log.metadata.manager.listener.name: {{ printf "%q" $listener }} is not a listener of the brokers, so they would not start. Remove the setting, or use one of {{ join ", " $listeners }}
 {{- end }}
 {{- range $pair := list (list "log.local.retention.bytes" "log.retention.bytes" (get $all "log.retention.bytes")) (list "log.local.retention.ms" "log.retention.ms" (include "[= prefix =].retentionMillis" $all)) }}
 {{- if include "[= prefix =].keepsMore" (list (get $all (first $pair)) (last $pair)) }}
@@ -144,13 +153,18 @@ config.{{ $key }}: {{ $name }} is a plugin that {{ $pods }} also load. They do n
 {{- $manager := get $given "remote.log.metadata.manager.class.name" | default "[= remote.manager =]" | trim }}
 {{- if and (eq (get $given "[= tieredStorage =]") "true") (eq $manager "[= remote.manager =]") }}
 {{- $prefix := get $given "remote.log.metadata.manager.impl.prefix" | default "rlmm.config." }}
-{{- $derived = dict "remote.log.metadata.manager.listener.name" "[= remote.listener =]" }}
+[% if facts.isSwitch("tls.enabled") %]
+{{- $listener := include "[= prefix =].brokerListeners" . | fromJsonArray | first }}
+[% else %]
+{{- $listener := "[= remote.listener =]" }}
+[% endif %]
+{{- $derived = dict "remote.log.metadata.manager.listener.name" $listener }}
 [% if remote.client %]
-{{- $secured := get $given "remote.log.metadata.manager.listener.name" | default "[= remote.listener =]" | upper | ne "[= remote.listener =]" }}
+{{- $secured := get $given "remote.log.metadata.manager.listener.name" | default $listener | upper | ne $listener }}
 {{- range $key, $_ := $given }}
 {{- $secured = or $secured (and (hasPrefix $prefix $key) (trimPrefix $prefix $key | regexMatch "^[= remote.security =]$")) }}
 {{- end }}
-{{- if not $secured }}
+{{- if [= "and .Values.tls.enabled (not $secured)" if facts.isSwitch("tls.enabled") else "not $secured" =] }}
 [% for key, value in remote.client.items() %]
 {{- $_ := set $derived (print $prefix "remote.log.metadata.common.client.[= key =]") [= value =] }}
 [% endfor %]

@@ -62,7 +62,12 @@
 {{- $root := . }}
 [% endif %]
 {{- $servers := list }}
+[% if facts.isSwitch("tls.enabled") %]
+{{- $port := ternary [= layout.replication().get(0).port().number() =] [= off.replication().get(0).port().number() =] .Values.tls.enabled }}
+{{- $domain := printf "%s.svc.%s:%d" .Release.Namespace .Values.clusterDomain $port }}
+[% else %]
 {{- $domain := printf "%s.svc.%s:[= replicationPort =]" .Release.Namespace .Values.clusterDomain }}
+[% endif %]
 [% for set in brokerSets %]
 {{- $name := [= set.name =] }}
 {{- $service := [= set.service =] }}

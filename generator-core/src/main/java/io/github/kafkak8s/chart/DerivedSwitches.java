@@ -1,0 +1,134 @@
+package io.github.kafkak8s.chart;
+
+import io.github.kafkak8s.chart.discovery.Derived;
+import io.github.kafkak8s.chart.discovery.Derived.Use;
+import io.github.kafkak8s.chart.frame.HelmFacts;
+import io.github.kafkak8s.chart.template.Type;
+import io.github.kafkak8s.config.ServerProperties;
+import io.github.kafkak8s.config.provisioning.ApplicationFiles;
+import io.github.kafkak8s.layout.Layout;
+import io.github.kafkak8s.layout.Login;
+import io.github.kafkak8s.layout.Names;
+import io.github.kafkak8s.layout.StopDelay;
+import io.github.kafkak8s.layout.TlsSecret;
+import io.github.kafkak8s.model.KafkaCluster;
+import io.github.kafkak8s.model.listener.Access;
+import io.github.kafkak8s.model.listener.Listener;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+
+/** What follows from switches and their values. The same is said in Helm by {@code _switches.tpl}. */
+final class DerivedSwitches {
+    private static final String EXTERNAL = "$.Values.externalAccess";
+
+    private final String prefix;
+    private final List<Derived<KafkaCluster>> rows = new ArrayList<>();
+
+    private DerivedSwitches(String prefix) {
+        this.prefix = prefix;
+    }
+
+    static List<Derived<KafkaCluster>> rows(HelmFacts facts, String prefix) {
+        DerivedSwitches all = new DerivedSwitches(prefix);
+        if (facts.isValue("controller.enabled")) {
+            all.quorum();
+        }
+        if (facts.isValue("tls.enabled")) {
+            all.users();
+        }
+        if (facts.isValue("externalAccess.enabled")) {
+            all.external(facts.isValue("tls.enabled"));
+        }
+        return all.rows;
+    }
+
+    private void quorum() {
+        String majority = include("majority", "$") + " | int";
+        add(include("quorumVoters", "$"), "controllers", Type.TEXT, Use.CONTENT, ServerProperties::voters);
+        add(majority, "majority of the controllers", Type.INTEGER, Use.CONTENT, layout -> (long) majority(layout));
+        add(majority + " | lt 0", "several controllers", Type.FLAG, Use.FALLBACK, layout -> majority(layout) > 0);
+    }
+
+    private static int majority(Layout layout) {
+        return StopDelay.majorityOfOthers(layout.controllers().orElseGet(layout::brokers));
+    }
+
+    private void users() {
+        String secrets = include("credentials", "$") + " | fromJsonArray";
+        add(include("users", "$") + " | fromJson", "users", Type.MAP, Use.CONTENT, ApplicationFiles::of);
+        add(
+                secrets,
+                "users",
+                Type.LIST,
+                Use.FALLBACK,
+                layout -> layout.logins().stream().map(Login::secret).toList());
+        add(
+                include("passwordSecrets", "$") + " | fromJsonArray",
+                "existing passwords",
+                Type.LIST,
+                Use.FALLBACK,
+                layout -> layout.logins().stream()
+                        .flatMap(login -> login.application().passwordSecret().stream())
+                        .distinct()
+                        .toList());
+        add(
+                secrets + " | sortAlpha",
+                "users",
+                Type.LIST,
+                Use.CONTENT,
+                layout -> layout.logins().stream().map(Login::secret).sorted().toList());
+        add("or $.Values.topics (" + secrets + ")", "topics or users", Type.FLAG, Use.FALLBACK, Layout::makesTopics);
+        add(include("hasJobs", "$"), "Jobs", Type.FLAG, Use.FALLBACK, Layout::isProvisioned);
+    }
+
+    private void external(boolean mayHaveTls) {
+        add(
+                include("sourceRanges", EXTERNAL + ".peers") + " | fromJsonArray",
+                "addresses that may connect",
+                Type.LIST,
+                Use.FALLBACK,
+                of(Access.LoadBalancers.class, (listener, access) -> listener.sourceRanges()));
+        add(
+                include("beforePort", EXTERNAL + ".host"),
+                "host of the node ports",
+                Type.TEXT,
+                Use.CONTENT,
+                of(Access.NodePorts.class, (listener, ports) -> Names.inAddress(ports.host()) + ":"));
+        add(
+                "join \" \" " + EXTERNAL + ".addresses",
+                "addresses of the brokers",
+                Type.TEXT,
+                Use.CONTENT,
+                of(Access.Addresses.class, (listener, addresses) -> String.join(" ", addresses.each())));
+        for (boolean addresses : mayHaveTls ? List.of(false, true) : List.<Boolean>of()) {
+            add(
+                    include("externalHosts", "(list $ " + addresses + ")") + " | fromJsonArray",
+                    (addresses ? "IP addresses" : "names") + " for clients outside",
+                    // Few probes have IP addresses, too few to tell a range from a condition.
+                    addresses ? Type.TREES : Type.LIST,
+                    Use.FALLBACK,
+                    layout -> TlsSecret.outside(layout, TlsSecret.CLUSTER).stream()
+                            .filter(host -> TlsSecret.isIpAddress(host) == addresses)
+                            .toList());
+        }
+    }
+
+    /** A function of the listener for clients outside; null if it is off, or of another type. */
+    private static <A extends Access> Function<Layout, Object> of(Class<A> type, BiFunction<Listener, A, Object> of) {
+        return layout -> layout.clientListeners().stream()
+                .filter(listener -> type.isInstance(listener.access()))
+                .findFirst()
+                .map(listener -> of.apply(listener, type.cast(listener.access())))
+                .orElse(null);
+    }
+
+    private String include(String template, String operand) {
+        return "include \"" + prefix + "." + template + "\" " + operand;
+    }
+
+    private void add(String helm, String says, Type type, Use use, Function<Layout, Object> of) {
+        rows.add(new Derived<>(helm, says, type, use, of.compose(Layout::of)));
+    }
+}

@@ -1,0 +1,78 @@
+package io.github.kafkak8s.chart.values.trees;
+
+import io.github.kafkak8s.chart.values.schema.Schemas;
+import io.github.kafkak8s.check.provisioning.ApplicationRules;
+import io.github.kafkak8s.model.provisioning.Application;
+import io.github.kafkak8s.model.provisioning.Application.Use;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/** Applications as entries of the value {@code users}. */
+public final class Users {
+    private static final String SECRET = "secret";
+    private static final String PASSWORD_SECRET = "passwordSecret";
+
+    private Users() {}
+
+    /** The applications of some entries. */
+    public static Application[] of(List<?> trees) {
+        return Trees.maps(trees).stream().map(Users::application).toArray(Application[]::new);
+    }
+
+    /** The schema of the list. */
+    public static Map<String, Object> schema() {
+        Map<String, Object> fields = Schemas.ordered(
+                "name",
+                Schemas.pattern(
+                        "^(" + ApplicationRules.NAME + ")$",
+                        "at most 63 lower-case letters, digits and \"-\", starting with a letter"));
+        for (Use use : Use.values()) {
+            Map<String, Object> name = use == Use.GROUPS || use == Use.TRANSACTIONAL_IDS
+                    ? Schemas.pattern(
+                            "^(" + ApplicationRules.OTHER + ")$",
+                            "a name or a prefix of ASCII characters other than \",\"")
+                    : Schemas.pattern(
+                            "^(" + ApplicationRules.TOPIC + ")$", "the name of a topic, or a prefix such as orders-*");
+            fields.put(use.toString(), Schemas.listOf(name));
+        }
+        fields.put(SECRET, Schemas.DNS_NAME);
+        fields.put(PASSWORD_SECRET, Schemas.DNS_NAME);
+        fields.put(
+                "password",
+                Schemas.never(
+                        "removed, because anyone who can read the release would see it. Use passwordSecret, or let the Job generate a password"));
+        return Schemas.listOf(Schemas.closed(fields, "name"));
+    }
+
+    /** Settings to try. */
+    public static List<List<Map<String, Object>>> probes() {
+        return List.of(
+                List.of(
+                        Map.of("name", "probe-u", "produces", List.of("u-*"), PASSWORD_SECRET, "probe-password"),
+                        Map.of("name", "probe-v", "consumes", List.of("*"), SECRET, "probe-secret"),
+                        Map.of("name", "probe-w", "owns", List.of("w-*"), PASSWORD_SECRET, "other-password")),
+                List.of(Map.of("name", "probe-x", "owns", List.of("x"))),
+                List.of(Map.of("name", "probe-y", "owns", List.of("y"), PASSWORD_SECRET, "third-password")),
+                List.of());
+    }
+
+    private static Application application(Map<String, Object> tree) {
+        Map<Use, SortedSet<String>> uses = new EnumMap<>(Use.class);
+        for (Use use : Use.values()) {
+            if (tree.get(use.toString()) instanceof List<?> names && !names.isEmpty()) {
+                uses.put(use, new TreeSet<>(names.stream().map(String::valueOf).toList()));
+            }
+        }
+        return new Application(
+                (String) tree.get("name"),
+                Optional.empty(),
+                uses,
+                Optional.ofNullable((String) tree.get(SECRET)),
+                Optional.ofNullable((String) tree.get(PASSWORD_SECRET)),
+                Optional.empty());
+    }
+}

@@ -1,0 +1,141 @@
+package io.github.kafkak8s.chart;
+
+import io.github.kafkak8s.chart.values.ChartValue;
+import io.github.kafkak8s.chart.values.ChartValues;
+import io.github.kafkak8s.check.Check;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
+
+/** Positions of a chart's switches, each with the few values that it cannot do without. */
+final class SwitchPositions {
+    /** The ways to turn on each switch. Those of one switch exclude each other. */
+    private static final List<List<Map<String, Object>>> WAYS = List.of(
+            List.of(Map.of("controller.enabled", true, "replicaCount", 4L)),
+            List.of(
+                    Map.of("tls.enabled", true, "tls.issuer", "ca", "users", users()),
+                    Map.of("tls.enabled", true, "tls.existingSecret", "own", "tls.subject", "CN=own")),
+            List.of(
+                    Map.of("externalAccess.enabled", true, "externalAccess.domain", "kafka.example.org"),
+                    external("NodePort", "host", "192.0.2.1"),
+                    external("Addresses", "addresses", List.of("a.example.org:1", "192.0.2.2:2", "[2001:db8::3]:3"))),
+            List.of(
+                    Map.of(
+                            "metrics.enabled",
+                            true,
+                            "metrics.podMonitor.enabled",
+                            true,
+                            "metrics.prometheusRule.enabled",
+                            true,
+                            "metrics.dashboard.enabled",
+                            true),
+                    Map.of("metrics.enabled", true, "metrics.existingConfigMap", "rules")),
+            List.of(Map.of("companions.kafkaExporter.enabled", true)),
+            List.of(Map.of("storage.persistent", false)),
+            List.of(Map.of("openshift", true)));
+
+    private SwitchPositions() {}
+
+    private static List<Map<String, Object>> users() {
+        return List.of(Map.of("name", "shop", "produces", List.of("orders-*")));
+    }
+
+    private static Map<String, Object> external(String type, String key, Object address) {
+        return Map.of("externalAccess.enabled", true, "externalAccess.type", type, "externalAccess." + key, address);
+    }
+
+    /** The descriptions that offer switches. */
+    static List<String> bases() {
+        return ChartBases.all().keySet().stream()
+                .filter(name -> !ChartBases.all().get(name).chartSwitches().isEmpty())
+                .toList();
+    }
+
+    /** Each way of each switch alone; none for a chart without switches. */
+    static List<Map<String, Object>> single(Combination chart) {
+        return ways(chart).stream().flatMap(List::stream).toList();
+    }
+
+    /** All off, each way alone, the ways of any two switches, and all on in three ways. */
+    static List<Map<String, Object>> of(Combination chart) {
+        List<List<Map<String, Object>>> ways = ways(chart);
+        List<Map<String, Object>> positions = new ArrayList<>(List.of(Map.of()));
+        positions.addAll(single(chart));
+        for (int first = 0; first < ways.size(); first++) {
+            for (Map<String, Object> one : ways.get(first)) {
+                ways.subList(first + 1, ways.size()).stream()
+                        .flatMap(List::stream)
+                        .forEach(other -> positions.add(together(List.of(one, other))));
+            }
+        }
+        for (int turn : List.of(0, 1, 2)) {
+            positions.add(together(
+                    ways.stream().map(some -> some.get(turn % some.size())).toList()));
+        }
+        return positions;
+    }
+
+    private static List<List<Map<String, Object>>> ways(Combination chart) {
+        return WAYS.stream()
+                .filter(ways -> !chart.base().chartSwitches().isEmpty())
+                .map(ways -> ways.stream().filter(way -> isOffered(chart, way)).toList())
+                .filter(ways -> !ways.isEmpty())
+                .toList();
+    }
+
+    private static boolean isOffered(Combination chart, Map<String, Object> way) {
+        return ChartValues.paths(chart.values()).containsAll(way.keySet());
+    }
+
+    private static Map<String, Object> together(List<Map<String, Object>> ways) {
+        Map<String, Object> all = new TreeMap<>();
+        ways.forEach(all::putAll);
+        if (all.get("externalAccess.addresses") instanceof List<?> addresses) {
+            all.replace("replicaCount", (long) addresses.size());
+        }
+        return all;
+    }
+
+    static Combination set(Combination defaults, Map<String, Object> position) {
+        Combination set = defaults;
+        for (Map.Entry<String, Object> setting : position.entrySet()) {
+            set = set.with(setting.getKey(), setting.getValue());
+        }
+        return set;
+    }
+
+    /**
+     * The same position with random settings of half of the other values. So many draws are seldom valid together, so a setting that
+     * the description refuses is dropped, except in one of five combinations.
+     */
+    static Combination tuned(Combination plain, Random random) {
+        List<ChartValue> values = new ArrayList<>(plain.values());
+        values.removeIf(value -> value.lens().isSwitch());
+        Collections.shuffle(values, random);
+        boolean mayBeInvalid = random.nextInt(5) == 0;
+        Combination tuned = plain.namespace(ParityTest.NAMES.get(random.nextInt(ParityTest.NAMES.size())));
+        Combination renamed = tuned.release(ParityTest.NAMES.get(random.nextInt(ParityTest.NAMES.size())));
+        if (isValid(renamed)) {
+            tuned = renamed;
+        } else if (mayBeInvalid) {
+            return renamed;
+        }
+        for (ChartValue value : values.subList(0, values.size() / 2)) {
+            Combination next =
+                    tuned.with(value, FreshSettings.draw(value, random)).withoutIdle();
+            if (next.equals(tuned) || isValid(next)) {
+                tuned = next;
+            } else if (mayBeInvalid) {
+                return next;
+            }
+        }
+        return tuned;
+    }
+
+    private static boolean isValid(Combination combination) {
+        return Check.problems(combination.cluster()).isEmpty();
+    }
+}
