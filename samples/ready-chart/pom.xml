@@ -5,7 +5,8 @@
 
   <groupId>com.example</groupId>
   <artifactId>kafka-ready-chart</artifactId>
-  <version>1.0.0</version>
+  <!-- The version of the chart. Refreshing the goldens raises the last number when the chart changes. -->
+  <version>1.1.0</version>
 
   <properties>
     <maven.compiler.release>17</maven.compiler.release>

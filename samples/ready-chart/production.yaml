@@ -1,5 +1,5 @@
-# Production values for the ready-made chart. They require at least three nodes, and give each broker its own volume.
-#   helm install kafka golden/ready-chart/kafka/chart -n kafka --create-namespace -f samples/ready-chart/production.yaml
+# For releases that were installed with this file. Their brokers are also the controllers, so their number is fixed.
+# For a new release, use charts/kafka/values-production.yaml.
 resources:
   requests:
     cpu: "2"

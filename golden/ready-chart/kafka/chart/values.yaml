@@ -251,8 +251,8 @@ superUsers: []
 externalAccess:
   # Whether clients outside Kubernetes can connect. Without TLS, you must also set acceptOpen.
   enabled: false
-  # How clients reach each broker. LoadBalancer needs domain, and NodePort needs host. With Addresses,
-  # the chart creates no Services, and you list your own in addresses.
+  # How clients reach each broker. LoadBalancer uses domain and annotations. NodePort uses host and
+  # firstNodePort. With Addresses, the chart creates no Services, and you list your own in addresses.
   type: LoadBalancer
   # Set to true to allow access from outside without TLS. Anyone who reaches the port can then read,
   # write and delete all records. Use this only on a laptop or in a closed network.
@@ -269,7 +269,8 @@ externalAccess:
   # Annotations of the listener's LoadBalancer Services.
   annotations: {}
   # DNS name or IP address that leads to one or more nodes. All brokers advertise it to external
-  # clients. If you change it, external clients are cut off until all brokers have restarted.
+  # clients. If you change it, external clients are cut off until all brokers have restarted. Without
+  # TLS, you can leave it empty. Each broker then advertises the internal IP address of its own node.
   host: ""
   # Node port of the first broker. The other brokers use the following ports. If you change it, the
   # old and new port ranges must not overlap, because Kubernetes rejects ports that are still in use.

@@ -122,7 +122,7 @@ Argument: the root, the own limit, the request. */}}
 
 {{- /* A host and the colon before its port: an IPv6 address has brackets there. */}}
 {{- define "kafka-k8s.external.beforePort" -}}
-{{- contains ":" . | ternary (print "[" . "]") . }}:
+{{- contains ":" . | ternary (print "[" . "]") . | default "NODE_IP" }}:
 {{- end }}
 
 {{- /* Hosts for clients outside in the certificate of the cluster, as JSON. Arguments: root, whether those that are IP addresses. */}}

@@ -124,7 +124,7 @@ Argument: the root, the own limit, the request. */}}
 
 {{- /* A host and the colon before its port: an IPv6 address has brackets there. */}}
 {{- define "kafka-k8s.kafka.beforePort" -}}
-{{- contains ":" . | ternary (print "[" . "]") . }}:
+{{- contains ":" . | ternary (print "[" . "]") . | default "NODE_IP" }}:
 {{- end }}
 
 {{- /* Whom no ACL limits: the cluster itself, then administrators. */}}

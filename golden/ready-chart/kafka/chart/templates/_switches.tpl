@@ -43,7 +43,7 @@
 {{- if eq $access.type "LoadBalancer" }}
 {{- $all = list (print "*." $access.domain) }}
 {{- else if eq $access.type "NodePort" }}
-{{- $all = list $access.host }}
+{{- $all = list $access.host | compact }}
 {{- else }}
 {{- range $access.addresses }}{{ $all = regexReplaceAll ":[0-9]+$" . "" | trimAll "[]" | append $all }}{{ end }}
 {{- end }}
@@ -142,8 +142,12 @@ externalAccess.domain: is empty, but each load balancer needs a DNS name. Set a 
 externalAccess.domain: results in host names of more than 253 characters, which DNS does not allow. Use a shorter domain
 {{- end }}
 {{- else if eq $access.type "NodePort" }}
-{{- if or (not $access.host) (regexMatch $unspecified $access.host) }}
-externalAccess.host: {{ quote $access.host }} is not an address that clients can connect to. Set a DNS name or an IP address of a node. For kind with port mappings, use localhost
+{{- if regexMatch $unspecified $access.host }}
+externalAccess.host: {{ $access.host }} is not an address that clients can connect to. Set a DNS name or an IP address of a node. For kind with port mappings, use localhost
+{{- else if and .Values.tls.enabled (not $access.host) }}
+externalAccess.host: is empty, but with TLS, the certificate must name the host. Set a DNS name or an IP address that leads to the nodes
+{{- else if and (not $access.host) (hasKey (.Values.env | default dict) "POD_NODE_IP") }}
+env.POD_NODE_IP: is set by the chart, because externalAccess.host is empty. Remove it
 {{- end }}
 {{- $last := sub (add $access.firstNodePort $count) 1 }}
 {{- if gt $last 32767 }}

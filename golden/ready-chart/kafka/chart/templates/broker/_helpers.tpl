@@ -436,10 +436,12 @@ host="$POD_NAME.{{ include "kafka-k8s.kafka.fullname" . }}-broker-headless.{{ .R
 {{- /* Type of the access from outside */}}
 {{- if eq .Values.externalAccess.type "LoadBalancer" }}
 {{- $items = append $items (printf "EXTERNAL://$POD_NAME.%s:%d" .Values.externalAccess.domain (int .Values.externalAccess.port)) }}
-{{- else if eq .Values.externalAccess.type "NodePort" }}
+{{- else if eq .Values.externalAccess.type "Addresses" }}
+{{- $items = append $items (printf "EXTERNAL://$(echo %s | cut -d ' ' -f $((${POD_NAME##*-} + 1)))" (join " " .Values.externalAccess.addresses)) }}
+{{- else if .Values.externalAccess.host }}
 {{- $items = append $items (printf "EXTERNAL://%s$((%d + ${POD_NAME##*-}))" (include "kafka-k8s.kafka.beforePort" .Values.externalAccess.host) (int .Values.externalAccess.firstNodePort)) }}
 {{- else }}
-{{- $items = append $items (printf "EXTERNAL://$(echo %s | cut -d ' ' -f $((${POD_NAME##*-} + 1)))" (join " " .Values.externalAccess.addresses)) }}
+{{- $items = append $items (printf "EXTERNAL://${POD_NODE_IP:-$host}:$((%d + ${POD_NAME##*-}))" (int .Values.externalAccess.firstNodePort)) }}
 {{- end }}
 {{- end }}
 {{- if and .Values.tls.enabled (not .Values.controller.enabled) }}

@@ -63,6 +63,13 @@ spec:
               fieldPath: metadata.name
         - name: LOG_DIR
           value: /run/kafka/logs
+        {{- /* Node ports at the address of each node */}}
+        {{- if and .Values.externalAccess.enabled (eq .Values.externalAccess.type "NodePort") (not .Values.externalAccess.host) }}
+        - name: POD_NODE_IP
+          valueFrom:
+            fieldRef:
+              fieldPath: status.hostIP
+        {{- end }}
         {{- range $name, $value := .Values.env }}
         - name: {{ $name | quote }}
           value: {{ $value | quote }}

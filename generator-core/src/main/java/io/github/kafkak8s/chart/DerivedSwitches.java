@@ -5,6 +5,7 @@ import io.github.kafkak8s.chart.discovery.Derived.Use;
 import io.github.kafkak8s.chart.frame.HelmFacts;
 import io.github.kafkak8s.chart.template.Type;
 import io.github.kafkak8s.config.ServerProperties;
+import io.github.kafkak8s.config.StartScripts;
 import io.github.kafkak8s.config.provisioning.ApplicationFiles;
 import io.github.kafkak8s.layout.Layout;
 import io.github.kafkak8s.layout.Login;
@@ -102,6 +103,12 @@ final class DerivedSwitches {
                 Type.TEXT,
                 Use.CONTENT,
                 of(Access.Addresses.class, (listener, addresses) -> String.join(" ", addresses.each())));
+        add(
+                "and " + EXTERNAL + ".enabled (eq " + EXTERNAL + ".type \"NodePort\") (not " + EXTERNAL + ".host)",
+                "node ports at the address of each node",
+                Type.FLAG,
+                Use.FALLBACK,
+                layout -> StartScripts.needsNodeIp(layout.brokers()));
         for (boolean addresses : mayHaveTls ? List.of(false, true) : List.<Boolean>of()) {
             add(
                     include("externalHosts", "(list $ " + addresses + ")") + " | fromJsonArray",

@@ -37,6 +37,9 @@ public final class StartScripts {
     /** The environment variable that holds the zone of the node. */
     public static final String ZONE_VARIABLE = "NODE_ZONE";
 
+    /** The environment variable with the IP address of the node. */
+    public static final String NODE_IP_VARIABLE = "POD_NODE_IP";
+
     private static final Set<String> OWNED_VARIABLES = Set.of(
             "EXTRA_ARGS",
             "KAFKA_DEBUG",
@@ -68,7 +71,17 @@ public final class StartScripts {
         Set<String> owned = new TreeSet<>(OWNED_VARIABLES);
         owned.addAll(JvmOptions.of(podSet).keySet());
         owned.addAll(InheritedLogins.names(podSet));
+        if (needsNodeIp(podSet)) {
+            owned.add(NODE_IP_VARIABLE);
+        }
         return owned;
+    }
+
+    /** Whether the pods advertise the address of their node. */
+    public static boolean needsNodeIp(PodSet podSet) {
+        return podSet.endpoints().stream()
+                .flatMap(endpoint -> endpoint.clients().stream())
+                .anyMatch(listener -> listener.access() instanceof Access.NodePorts ports && ports.isOfEachNode());
     }
 
     /** What differs between the pods: settings that {@link #of} appends to {@code server.properties}, for the shell. */
@@ -159,8 +172,9 @@ public final class StartScripts {
     private static String address(PodSet podSet, Endpoint endpoint) {
         Access access = endpoint.clients().map(Listener::access).orElseGet(Access::inside);
         if (access instanceof Access.NodePorts ports) {
-            return endpoint.name() + "://" + Names.inAddress(ports.host()) + ":$((" + ports.firstPort()
-                    + " + ${POD_NAME##*-}))";
+            // A pod that restarts before its turn in an update does not have the variable yet.
+            String host = ports.isOfEachNode() ? "${" + NODE_IP_VARIABLE + ":-$host}" : Names.inAddress(ports.host());
+            return endpoint.name() + "://" + host + ":$((" + ports.firstPort() + " + ${POD_NAME##*-}))";
         }
         if (access instanceof Access.Addresses addresses) {
             return endpoint.name() + "://" + ofPod(Names.addresses(podSet, addresses));

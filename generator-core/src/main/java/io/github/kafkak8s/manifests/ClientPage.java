@@ -130,7 +130,13 @@ final class ClientPage {
                     page.item("`" + address + "` to `" + brokers.pod(ordinal++) + "`");
                 }
             }
-        } else if (listener.access() instanceof Access.NodePorts && isLimited) {
+        }
+        if (listener.access() instanceof Access.NodePorts ports && ports.isOfEachNode()) {
+            page.text(
+                    "For the listener `" + listener.name() + "`, replace `" + ports.host()
+                            + "` with the address of any node. Each broker then advertises the internal IP address of its own node.");
+        }
+        if (listener.access() instanceof Access.NodePorts && isLimited) {
             page.text(
                     "Node ports may hide the clients' IP addresses. NetworkPolicies then see the nodes' addresses, so the allowed IP ranges of `"
                             + listener.name() + "` match too few or too many clients.");

@@ -2,6 +2,7 @@ package io.github.kafkak8s.chart;
 
 import io.github.kafkak8s.golden.Samples;
 import io.github.kafkak8s.model.Brokers;
+import io.github.kafkak8s.model.ChartSwitch;
 import io.github.kafkak8s.model.KRaft;
 import io.github.kafkak8s.model.KafkaCluster;
 import io.github.kafkak8s.model.KafkaVersion;
@@ -9,6 +10,7 @@ import io.github.kafkak8s.model.LogLevel;
 import io.github.kafkak8s.model.Metrics;
 import io.github.kafkak8s.model.Namespace;
 import io.github.kafkak8s.model.ZooKeeper;
+import io.github.kafkak8s.model.listener.Access;
 import io.github.kafkak8s.model.listener.Listener;
 import io.github.kafkak8s.model.network.NetworkPeer;
 import io.github.kafkak8s.model.placement.Placement;
@@ -57,6 +59,8 @@ public final class ChartBases {
         bases.put("named", named());
         bases.put("ensemble", ensemble());
         bases.put("tuned", tuned());
+        bases.put("switched", switched());
+        bases.put("switched-older", switchedOlder());
         bases.putAll(StorageBases.all());
         bases.putAll(ListenerBases.all());
         bases.putAll(TopicBases.all());
@@ -196,11 +200,39 @@ public final class ChartBases {
                 .metrics(Metrics.javaAgent(Image.of("example.com/jmx:1")));
     }
 
+    /** Some switches of a cluster that has controllers, metrics, a mirror and names of its own. */
+    private static KafkaCluster switched() {
+        return KafkaCluster.named("switched")
+                .coordination(KRaft.dedicated(3))
+                .brokers(Brokers.of(3).name("kafka").serviceName("kafka-pods"))
+                .networking(n -> n.bootstrapService("kafka-clients"))
+                .metrics(Metrics.jmxSidecar())
+                .monitoring(m -> m.exporterConfig("rules"))
+                .registryMirror("mirror.example.com")
+                .chartSwitches(ChartSwitch.TLS, ChartSwitch.KAFKA_EXPORTER);
+    }
+
+    /** The other switches, with Kafka 3.9 and the usual sizes. */
+    private static KafkaCluster switchedOlder() {
+        return KafkaCluster.named("switched-older")
+                .version(KafkaVersion.V3_9_1)
+                .chartSwitches(
+                        ChartSwitch.CONTROLLERS,
+                        ChartSwitch.EXTERNAL_ACCESS,
+                        ChartSwitch.METRICS,
+                        ChartSwitch.EMPTY_DIR);
+    }
+
     /** Data in memory, and no wish at all about nodes. */
     private static KafkaCluster memory() {
         return KafkaCluster.named("memory")
                 .version(KafkaVersion.of("4.0.0"))
                 .coordination(KRaft.dedicated(3).storage(Storage.emptyDir()))
+                .listeners(
+                        Listener.plaintext("client", 9092),
+                        Listener.plaintext("nodes", 9094)
+                                .access(Access.nodePorts(30_050))
+                                .acceptOpen())
                 .brokers(Brokers.of(3)
                         .storage(Storage.emptyDir()
                                 .medium(EmptyDir.Medium.MEMORY)

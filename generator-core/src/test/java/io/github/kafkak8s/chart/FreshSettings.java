@@ -104,7 +104,13 @@ final class FreshSettings {
                         List.of("one.example:9094"));
             case "domain" -> HOSTS;
             case "host" ->
-                Stream.concat(HOSTS.stream(), Stream.of("10.0.0.7", "::1", "2001:DB8:0:0:0:0:0:7"))
+                Stream.concat(
+                                HOSTS.stream(),
+                                Stream.of(
+                                        "10.0.0.7",
+                                        "::1",
+                                        "2001:DB8:0:0:0:0:0:7",
+                                        value.lens().standard()))
                         .toList();
             case "superUsers" ->
                 List.of(List.of(), List.of("CN=ops"), List.of("no", "CN=a b,O=1e3"), List.of("null", "0644", "x@y.z"));

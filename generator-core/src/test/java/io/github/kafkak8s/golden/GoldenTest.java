@@ -21,6 +21,11 @@ class GoldenTest {
     private static final String HOW = "Review the diff; if it is meant, run: mvn test -am -pl generator-core -D"
             + REFRESH + " -Dtest=GoldenTest -Dsurefire.failIfNoSpecifiedTests=false";
 
+    /** The sample of the ready-made chart, and where users find that chart. Older releases refer to its copy in golden/. */
+    private static final String READY = "ready-chart";
+
+    private static final Path PRODUCT = Samples.root().resolve("charts/kafka");
+
     static Stream<Map.Entry<String, KafkaCluster>> samples() {
         return Samples.all().entrySet().stream();
     }
@@ -29,19 +34,51 @@ class GoldenTest {
     @MethodSource("samples")
     void sampleRendersItsGolden(Map.Entry<String, KafkaCluster> sample) throws IOException {
         Path golden = Samples.golden(sample.getKey(), sample.getValue());
-        SortedMap<String, String> rendered = new TreeMap<>();
-        Samples.render(sample.getKey(), sample.getValue())
-                .forEach((folder, files) -> files.forEach((name, text) -> rendered.put(folder + "/" + name, text)));
+        SortedMap<String, String> rendered = render(sample);
         if (System.getProperty(REFRESH) != null) {
             assertThat(System.getenv("CI"))
                     .as("refreshing goldens where CI is set")
                     .isNull();
+            if (sample.getKey().equals(READY)) {
+                rendered = raiseVersion(chart(rendered)) ? render(sample) : rendered;
+                replace(PRODUCT, chart(rendered));
+            }
             replace(golden, rendered);
         }
 
+        if (sample.getKey().equals(READY)) {
+            assertThat(UnifiedDiff.of(read(PRODUCT), chart(rendered)))
+                    .as("from %s to its rendering. %s", PRODUCT, HOW)
+                    .isEmpty();
+        }
         String diff = UnifiedDiff.of(read(golden), rendered);
 
         assertThat(diff).as("from %s to its rendering. %s", golden, HOW).isEmpty();
+    }
+
+    private static SortedMap<String, String> render(Map.Entry<String, KafkaCluster> sample) {
+        SortedMap<String, String> rendered = new TreeMap<>();
+        Samples.render(sample.getKey(), sample.getValue())
+                .forEach((folder, files) -> files.forEach((name, text) -> rendered.put(folder + "/" + name, text)));
+        return rendered;
+    }
+
+    private static SortedMap<String, String> chart(SortedMap<String, String> rendered) {
+        SortedMap<String, String> chart = new TreeMap<>();
+        rendered.subMap("chart/", "chart0").forEach((name, text) -> chart.put(name.substring("chart/".length()), text));
+        return chart;
+    }
+
+    /** Flux and {@code helm dependency} notice a changed chart only by its version. Returns whether it needed a new one. */
+    private static boolean raiseVersion(SortedMap<String, String> chart) throws IOException {
+        SortedMap<String, String> before = read(PRODUCT);
+        String version = Samples.version(READY);
+        if (before.equals(chart) || !before.getOrDefault("Chart.yaml", "").contains("\nversion: " + version + "\n")) {
+            return false;
+        }
+        int patch = version.lastIndexOf('.') + 1;
+        Samples.version(READY, version.substring(0, patch) + (Integer.parseInt(version.substring(patch)) + 1));
+        return true;
     }
 
     @Test

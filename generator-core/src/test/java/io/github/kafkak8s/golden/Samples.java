@@ -26,6 +26,7 @@ import io.github.kafkak8s.model.KafkaClusterDefinition;
 import io.github.kafkak8s.output.Origin;
 import io.github.kafkak8s.output.OutputFolder;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -34,14 +35,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The clusters of samples/, by the folder of their sample. */
 public final class Samples {
     private static final Path ROOT = Path.of(System.getProperty("rootDirectory"));
 
-    /** Version of the samples' projects. */
-    private static final String VERSION = "1.0.0";
+    private static final Pattern VERSION = Pattern.compile("(?m)(?<=^  <version>)[^<]+");
 
     private static final Map<String, KafkaClusterDefinition> DEFINITIONS = Map.ofEntries(
             Map.entry("dev", new DevKafka()),
@@ -92,6 +93,28 @@ public final class Samples {
         return ROOT;
     }
 
+    /** The version of a sample's project, and so of its chart. */
+    static String version(String sample) {
+        try {
+            return VERSION.matcher(Files.readString(pom(sample)))
+                    .results()
+                    .findFirst()
+                    .orElseThrow()
+                    .group();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    static void version(String sample, String version) throws IOException {
+        Files.writeString(
+                pom(sample), VERSION.matcher(Files.readString(pom(sample))).replaceFirst(version));
+    }
+
+    private static Path pom(String sample) {
+        return ROOT.resolve("samples").resolve(sample).resolve("pom.xml");
+    }
+
     /** Where a sample's rendering is kept for review. */
     static Path golden(String sample, KafkaCluster cluster) {
         return ROOT.resolve("golden").resolve(sample).resolve(cluster.name());
@@ -106,7 +129,7 @@ public final class Samples {
                 .forEach(definition -> environments.put(definition.environment(), definition.define()));
         folders.put("manifests", Generator.manifests(cluster, same -> Decorations.none(), environments));
         if (CHARTS.contains(sample)) {
-            folders.put("chart", Generator.chart(cluster, ChartInfo.of(VERSION)));
+            folders.put("chart", Generator.chart(cluster, ChartInfo.of(version(sample))));
         }
         return folders;
     }

@@ -68,7 +68,7 @@ class SmallClusterTest {
             JmxSidecar: image jar port
             Jvm: collector heap heapPercent options systemProperties
             KafbatUi: loginSecret
-            KafkaCluster: brokerPools clusterId companions kubernetes listeners name namedVersion
+            KafkaCluster: brokerPools chartSwitches clusterId companions kubernetes listeners name namedVersion
             KafkaExporter: groups topics
             KafkaScripts: folder suffix
             KontrolAgent: app masters role
@@ -76,7 +76,7 @@ class SmallClusterTest {
             LocalVolumes: size
             Metadata: annotations labels
             Migration: phase
-            Monitoring: detail discovery hasDashboard labels
+            Monitoring: detail discovery exporterConfig hasDashboard labels
             Mount: path readOnly volume
             NamedPort: name number
             Names: service statefulSet

@@ -17,10 +17,18 @@ public sealed interface Access {
 
     /** Access through one node port per broker, see {@link #nodePorts}. */
     record NodePorts(String host, int firstPort) implements Access {
+        /** Stands for the IP address of each broker's node, which is known only when the pod starts. */
+        private static final String NODE_IP = "NODE_IP";
+
         public NodePorts {
             if (host != null) {
                 host = host.replaceFirst("^\\[(.*:.*)]$", "$1");
             }
+        }
+
+        /** Whether each broker advertises the IP address of its own node. */
+        public boolean isOfEachNode() {
+            return NODE_IP.equals(host);
         }
     }
 
@@ -108,6 +116,19 @@ public sealed interface Access {
      */
     static NodePorts nodePorts(String host, int firstPort) {
         return new NodePorts(host, firstPort);
+    }
+
+    /**
+     * Exposes the listener through node ports, where each broker advertises the IP address of its own node ({@code status.hostIP}). You
+     * need no DNS name, and no single node must stay up. In the generated client settings, replace {@code NODE_IP} with the address of any node.
+     *
+     * <p>Caution: clients must be able to reach the nodes' internal addresses. The listener cannot use TLS, because no certificate is valid
+     * for addresses that are not known in advance.
+     *
+     * @param firstPort a port from 30000 to 32767. The following ports must be free for the other brokers.
+     */
+    static NodePorts nodePorts(int firstPort) {
+        return new NodePorts(NodePorts.NODE_IP, firstPort);
     }
 
     /**

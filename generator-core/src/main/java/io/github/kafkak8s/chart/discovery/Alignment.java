@@ -74,10 +74,6 @@ final class Alignment {
     /** Identities of items: their position if all lists are of one length, else what tells them apart in each list. */
     static List<List<String>> ofItems(List<List<Object>> lists) {
         int longest = lists.stream().mapToInt(List::size).max().orElse(0);
-        Optional<List<List<String>>> named = byName(lists, longest);
-        if (named.isPresent()) {
-            return named.get();
-        }
         if (lists.stream().allMatch(list -> list.size() == longest)) {
             return positions(lists);
         }
@@ -92,7 +88,7 @@ final class Alignment {
                 return identities.get();
             }
         }
-        return positions(lists);
+        return byName(lists, longest).orElseGet(() -> positions(lists));
     }
 
     /**

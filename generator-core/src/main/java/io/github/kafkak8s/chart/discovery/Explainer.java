@@ -24,6 +24,9 @@ import java.util.function.Predicate;
  * expressions in it, a guard around an entry, an item or a line, or a range over a collection.
  */
 final class Explainer {
+    /** How many conditions may follow each other with {@code else if}. Longer chains could explain anything by chance. */
+    private static final int LONGEST_CHAIN = 3;
+
     private final NamedValues named;
     private final IntFunction<String> probeNames;
 
@@ -202,7 +205,7 @@ final class Explainer {
         if (found.isEmpty() && inText) {
             found = JoinedItems.explain(new Explainer(named, probeNames), scope, values, path);
         }
-        return found.or(() -> either(scope, values, path, 2)).orElseThrow(() -> {
+        return found.or(() -> either(scope, values, path, LONGEST_CHAIN)).orElseThrow(() -> {
             int other = 1;
             while (values[other].equals(values[0])) {
                 other++;
@@ -212,7 +215,7 @@ final class Explainer {
         });
     }
 
-    /** One explanation where a condition holds and another one elsewhere, with up to so many conditions inside of each other. */
+    /** One explanation where a condition holds and another one elsewhere, which may depend on further conditions. */
     private Optional<TemplateNode> either(Scope scope, Object[] values, String path, int depth) {
         List<Condition> conditions = new ArrayList<>();
         List<TemplateNode> found = new ArrayList<>();

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.SplittableRandom;
 
 /**
  * The settings under which models are rendered: as described, with everything on, with everything off, and changes of these.
@@ -47,24 +48,41 @@ public final class Probes<M> {
         for (int i = 0; i < combinations; i++) {
             add(random.next(i % 2 == 0), "with all settings at random");
         }
-        switched(random, combinations);
+        switched(combinations);
     }
 
-    /** Some places exist only where several switches are on, which happens too seldom by chance. */
-    private void switched(Combinations combinations, int count) {
-        Random random = new Random(SEED);
-        for (int i = 0; i < count && lenses.stream().anyMatch(Lens::isSwitch); i++) {
-            List<Object> settings = combinations.next(false);
-            for (int lens = 0; lens < settings.size(); lens++) {
-                Lens<M> one = lenses.get(lens);
-                if (one.isSwitch() && one.type() == Type.FLAG) {
-                    settings.set(lens, random.nextInt(5) > 0);
-                } else if (one.isSwitch() && random.nextInt(3) == 0) {
-                    settings.set(lens, one.standard());
-                }
+    /**
+     * Some places exist only where several switches are on, which happens too seldom by chance. Each lens draws its own numbers, so
+     * the same positions of the switches are probed whatever other lenses a model has.
+     */
+    private void switched(int count) {
+        if (lenses.stream().noneMatch(Lens::isSwitch)) {
+            return;
+        }
+        List<SplittableRandom> randoms = lenses.stream()
+                .map(lens -> new SplittableRandom(lens.helm().hashCode()))
+                .toList();
+        for (int i = 0; i < count; i++) {
+            List<Object> settings = new ArrayList<>();
+            for (int lens = 0; lens < lenses.size(); lens++) {
+                settings.add(draw(lenses.get(lens), randoms.get(lens)));
             }
             add(settings, "with most switches on and other settings at random");
         }
+    }
+
+    private static Object draw(Lens<?> lens, SplittableRandom random) {
+        if (lens.isSwitch() && lens.type() == Type.FLAG) {
+            return random.nextInt(5) > 0;
+        }
+        // Where an empty text has places of its own, half of the probes must see them.
+        boolean isStandard = random.nextInt(
+                        lens.isSwitch() && lens.type().canBeEmpty()
+                                ? 2
+                                : lens.probes().size() + 1)
+                == 0;
+        Object other = lens.probes().get(random.nextInt(lens.probes().size()));
+        return isStandard ? lens.standard() : other;
     }
 
     /** Users cannot set what needs a lens that is off, so the templates need no condition for that. */

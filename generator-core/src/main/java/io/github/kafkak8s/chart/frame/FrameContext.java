@@ -68,6 +68,9 @@ final class FrameContext {
 
     /** What keeps the metadata, after "Kafka 4.3.1". */
     private String coordination() {
+        if (facts.isSwitch("controller.enabled")) {
+            return "with KRaft";
+        }
         if (layout.migration().isPresent()) {
             return "during a migration from ZooKeeper to KRaft";
         }

@@ -79,6 +79,7 @@ public final class FrameListeners {
                     listener.tokens().flatMap(Tokens::principalClaim).orElse("sub"));
             one.put("index", listeners.size() + 1);
             one.put("access", listener.access().getClass().getSimpleName());
+            one.put("ofEachNode", listener.access() instanceof Access.NodePorts ports && ports.isOfEachNode());
             one.put("certificates", certificates(listener));
             listeners.add(one);
         }

@@ -5,6 +5,7 @@ import io.github.kafkak8s.check.NameRules;
 import io.github.kafkak8s.check.keys.SecurityKeys;
 import io.github.kafkak8s.check.network.ListenerRules;
 import io.github.kafkak8s.check.provisioning.ApplicationRules;
+import io.github.kafkak8s.config.StartScripts;
 import io.github.kafkak8s.config.security.TlsConfig;
 import io.github.kafkak8s.layout.Layout;
 import io.github.kafkak8s.layout.TlsSecret;
@@ -31,7 +32,7 @@ final class FrameSwitches {
     /**
      * Those of the description with its switches on, and what the templates need to follow the values.
      *
-     * @param described the variables of the description itself
+     * @param described the variables of the description itself; those that README.md needs about TLS are added
      */
     static Map<String, Object> context(KafkaCluster cluster, List<ChartValue> values, Map<String, Object> described) {
         Layout off = Layout.of(cluster);
@@ -43,10 +44,15 @@ final class FrameSwitches {
         context.put(
                 "takenPorts",
                 ListenerRules.TAKEN_PORTS.keySet().stream().sorted().toList());
+        context.put("nodeIp", StartScripts.NODE_IP_VARIABLE);
         context.put("longestStatefulSet", NameRules.LONGEST_STATEFUL_SET);
         context.put("longestLabel", NameRules.LONGEST_LABEL);
         context.put("longestHost", NameRules.LONGEST_HOST);
         if (cluster.chartSwitches().contains(ChartSwitch.TLS)) {
+            described.put("tlsAdminServer", context.get("adminServer"));
+            described.put(
+                    "switchedNames",
+                    "`" + String.join("`, `", TlsSecret.of(on).get(0).hosts()) + "`");
             tls(context, described);
             context.put("refusedWithTls", SecurityKeys.refused(on));
             context.put("refusedWithoutTls", SecurityKeys.refused(off));

@@ -17,7 +17,7 @@ import java.util.Map;
 /** The listener for clients outside that users of the chart can switch on. */
 final class ExternalAccessValues {
     private static final Access.LoadBalancers BALANCERS = Access.loadBalancers("");
-    private static final Access.NodePorts NODE_PORTS = Access.nodePorts("", 30_010);
+    private static final Access.NodePorts NODE_PORTS = Access.nodePorts(30_010);
     private static final Map<String, Access> TYPES =
             Map.of("LoadBalancer", BALANCERS, "NodePort", NODE_PORTS, "Addresses", Access.addresses());
 
@@ -35,7 +35,7 @@ final class ExternalAccessValues {
                 .offered(before -> Switched.on(before, ChartSwitch.EXTERNAL_ACCESS));
         rows.at("type", "type of the access from outside")
                 .doc(
-                        "How clients reach each broker. LoadBalancer needs domain, and NodePort needs host. With Addresses, the chart"
+                        "How clients reach each broker. LoadBalancer uses domain and annotations. NodePort uses host and firstNodePort. With Addresses, the chart"
                                 + " creates no Services, and you list your own in addresses.")
                 .switches()
                 .schema(Schemas.choice(List.of("LoadBalancer", "NodePort", "Addresses")))

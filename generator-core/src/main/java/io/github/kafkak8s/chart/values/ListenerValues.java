@@ -81,7 +81,7 @@ final class ListenerValues {
         }
     }
 
-    /** A listener that is switched off has no address yet. */
+    /** A listener that is switched off, or that follows the nodes, has no address. */
     private static Map<String, Object> orEmpty(String standard, Map<String, Object> text) {
         return standard.isEmpty()
                 ? Schemas.pattern(text.get("pattern") + "|^$", (String) text.get("description"))
@@ -90,10 +90,15 @@ final class ListenerValues {
 
     static void nodePorts(Rows rows, Listener listener, Access.NodePorts ports) {
         String name = listener.name();
+        boolean isOptional = ports.isOfEachNode();
+        String standard = isOptional ? "" : ports.host();
         rows.at("host", "host of the listener " + name)
                 .doc("DNS name or IP address that leads to one or more nodes. All brokers advertise it to external"
-                        + " clients. If you change it, external clients are cut off until all brokers have restarted.")
-                .schema(orEmpty(ports.host(), listener.isEncrypted() ? Schemas.CERTIFIED_ADDRESS : Schemas.ADDRESS))
+                        + " clients. If you change it, external clients are cut off until all brokers have restarted."
+                        + (isOptional
+                                ? " Without TLS, you can leave it empty. Each broker then advertises the internal IP address of its own node."
+                                : ""))
+                .schema(orEmpty(standard, listener.isEncrypted() ? Schemas.CERTIFIED_ADDRESS : Schemas.ADDRESS))
                 .probes(
                         "nodes-" + name + ".example.com",
                         name + "-2.example.net",
@@ -101,12 +106,14 @@ final class ListenerValues {
                         "10.0." + ports.firstPort() / 256 + "." + ports.firstPort() % 256,
                         "2001:db8::" + Integer.toHexString(ports.firstPort()))
                 .text(
-                        Type.TEXT,
-                        ports.host(),
+                        isOptional ? Type.OPTIONAL : Type.TEXT,
+                        standard,
                         access(
                                 name,
                                 Access.NodePorts.class,
-                                (before, host) -> Copy.with(before, Access.NodePorts::host, host)));
+                                (before, other) -> other.isEmpty()
+                                        ? Access.nodePorts(before.firstPort())
+                                        : Access.nodePorts(other, before.firstPort())));
         rows.at("firstNodePort", "first node port of the listener " + name)
                 .doc(
                         "Node port of the first broker. The other brokers use the following ports. If you change it, the"

@@ -79,7 +79,15 @@ public final class AccessRules {
 
     private static void nodePorts(
             Layout layout, Problems problems, Listener listener, Access.NodePorts ports, Map<Integer, String> taken) {
-        host(problems.at(".host"), ports.host(), listener, "nodes.example.com");
+        if (ports.isOfEachNode()) {
+            problems.addIf(
+                    listener.isEncrypted(),
+                    "advertises the addresses of nodes, for which the certificate is not valid."
+                            + " Name a host, as in Access.nodePorts(\"nodes.example.com\", " + ports.firstPort()
+                            + ").");
+        } else {
+            host(problems.at(".host"), ports.host(), listener, "nodes.example.com");
+        }
         problems.addIf(
                 !layout.cluster().brokerPools().isEmpty(),
                 "node ports are numbered consecutively by broker, which does not work with broker pools."

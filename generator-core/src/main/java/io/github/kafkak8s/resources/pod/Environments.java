@@ -33,6 +33,9 @@ public final class Environments {
             String label = "metadata.labels['" + Topology.ZONE.key() + "']";
             variables.add(reference(StartScripts.ZONE_VARIABLE, EnvironmentSource.field(label)));
         }
+        if (StartScripts.needsNodeIp(podSet)) {
+            variables.add(reference(StartScripts.NODE_IP_VARIABLE, EnvironmentSource.field("status.hostIP")));
+        }
         InheritedLogins.variables(podSet).forEach((name, source) -> variables.add(reference(name, source)));
         variables.addAll(of(podSet.group().pods().environment()));
         return variables;

@@ -36,9 +36,8 @@ class NeighboursTest {
                         """);
     }
 
-    /** Go allows one {@code else}. */
     @Test
-    void afterAnElseTheNextOppositeIsANewIf() {
+    void allNeighboursOfOneConditionShareItsIfAndElse() {
         assertThat(template(
                         toy -> items(fields(
                                 "a", toy.on() ? null : 1L,
@@ -49,13 +48,10 @@ class NeighboursTest {
                 .isEqualTo("""
                         - always: 2
                           {{- /* Switch */}}
-                          {{- if not .Values.on }}
-                          a: 1
-                          {{- else }}
+                          {{- if .Values.on }}
                           b: 3
-                          {{- end }}
-                          {{- /* Switch */}}
-                          {{- if not .Values.on }}
+                          {{- else }}
+                          a: 1
                           c: 4
                           {{- end }}
                         """);

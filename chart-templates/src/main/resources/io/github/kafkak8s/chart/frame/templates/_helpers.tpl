@@ -134,7 +134,7 @@ Argument: the root, the own limit, the request. */}}
 
 {{- /* A host and the colon before its port: an IPv6 address has brackets there. */}}
 {{- define "[= prefix =].beforePort" -}}
-{{- contains ":" . | ternary (print "[" . "]") . }}:
+{{- contains ":" . | ternary (print "[" . "]") . | default "NODE_IP" }}:
 {{- end }}
 [% endif %]
 [% for owner, all in hosts.items() %]

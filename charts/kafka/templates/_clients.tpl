@@ -1,0 +1,221 @@
+{{- /*
+Clients that could connect to the pods of a StatefulSet, and cannot after an upgrade, as harms in a JSON array. Argument: the StatefulSet
+before and after, each with the files of its pods, its NetworkPolicy and its Services; its name; the namespace; what comes before the names
+of values; the older names of values in use.
+*/}}
+{{- define "kafka-k8s.kafka.clients" -}}
+{{- $harms := list }}
+{{- $set := .name }}
+{{- $refused := list }}
+{{- $old := include "kafka-k8s.kafka.listeners" .before | fromJson }}
+{{- $new := include "kafka-k8s.kafka.listeners" .after | fromJson }}
+{{- range $listener, $port := ternary dict $old.ports (empty $new.ports) }}
+{{- $says := list }}
+{{- /* It may have another name now. */}}
+{{- $next := "" }}
+{{- range $name, $other := $new.ports }}{{ if eq $other $port }}{{ $next = $name }}{{ end }}{{ end }}
+{{- $path := printf "%slisteners.%s" $.values $next }}
+{{- $outside := get $new.outside $next | default list }}
+{{- $addresses := get $old.outside $listener | default list }}
+{{- $before := include "kafka-k8s.kafka.admitted" (list $.before $port $.namespace) | fromJson }}
+{{- $after := include "kafka-k8s.kafka.admitted" (list $.after $port $.namespace) | fromJson }}
+{{- if not (or $before.everyone $before.peers) }}
+{{- /* Nobody can miss it. */}}
+{{- else if $next }}
+{{- $lost := include "kafka-k8s.kafka.lost" (list $before $after $.namespace $outside) | fromJson }}
+{{- if $lost.words }}
+{{- $peers := list }}
+{{- if not $before.everyone }}
+{{- range concat $after.peers $lost.peers }}{{ $peers = append $peers .from }}{{ end }}
+{{- end }}
+{{- /* Both names at once, with different peers, would be refused. */}}
+{{- $name := printf "listeners.%s.peers" $next }}
+{{- $keep := printf "--set-json '%s%s=%s'" $.values (get $.olderNames $name | default $name) (toJson $peers) }}
+{{- if contains "ZOOKEEPER" $port }}
+{{- $keep = printf "--set %snetworkPolicy.enabled=false" $.values }}
+{{- end }}
+{{- $says = append $says (printf "listener %s would immediately be closed to clients %s. To keep their access, add %s" $listener (join ", and to clients " $lost.words) $keep) }}
+{{- end }}
+{{- $gone := $addresses }}
+{{- range $addresses }}{{ if has . $outside }}{{ $gone = list }}{{ end }}{{ end }}
+{{- if $gone }}
+{{- $says = append $says (printf "brokers would advertise %s instead of %s on listener %s, so external clients that use the old addresses would be cut off. Keep the current values of %s" (join ", " $outside | default "names inside the Kubernetes cluster") (join ", " $gone) $listener $path) }}
+{{- end }}
+{{- range get $old.logins $listener | default list }}
+{{- if not (has . (get $new.logins $next | default list)) }}
+{{- $says = append $says (printf "clients that log in to listener %s with %s would be cut off. Keep this mechanism in the description until no client uses it" $listener .) }}
+{{- end }}
+{{- end }}
+{{- else }}
+{{- $says = append $says (printf "listener %s would change from %s to %s, so its clients would be cut off. Keep the listener in the description until no client uses it" $listener $port (get $new.ports $listener | default "no listener")) }}
+{{- end }}
+{{- range $says }}
+{{- $refused = append $refused $listener }}
+{{- $harms = append $harms (list "clients" $set . (print ":" ($next | default $listener))) }}
+{{- end }}
+{{- end }}
+{{- range $old.users }}
+{{- if not (has . $new.users) }}
+{{- $harms = append $harms (list "clients" $set (printf "the user %s could no longer log in, or only with another user's password. In the description, keep clientUsers(…) in the same order as the passwords" (regexFind "^[^=]*" .))) }}
+{{- end }}
+{{- end }}
+{{- $next := .after.services | default dict }}
+{{- $types := dict "" 0 "ClusterIP" 1 "NodePort" 2 "LoadBalancer" 3 }}
+{{- range $name, $service := .before.services }}
+{{- $known := true }}
+{{- range $service.spec.ports }}{{ $known = and $known (has .name $refused) }}{{ end }}
+{{- $type := dig "spec" "type" "" (get $next $name | default dict) }}
+{{- if $known }}
+{{- else if not (hasKey $next $name) }}
+{{- $harms = append $harms (list "clients" $name (printf "the Service %s would be deleted, so clients that use it would find no broker. Keep its name in the description with .networking(n -> n.bootstrapService(\"%s\"))" $name $name)) }}
+{{- else if lt (get $types $type) (get $types ($service.spec.type | default "")) }}
+{{- $harms = append $harms (list "clients" $name (printf "the Service type would change from %s to %s, which immediately cuts off its external clients. First move them to a listener with access from outside" $service.spec.type $type)) }}
+{{- end }}
+{{- end }}
+{{- toJson $harms }}
+{{- end }}
+
+{{- /*
+How clients connect to the pods of a StatefulSet, as JSON: number and protocol of each port, the addresses outside, the ways to log in, and
+the users of an installation that was taken over. Argument: the StatefulSet and the files of its pods.
+*/}}
+{{- define "kafka-k8s.kafka.listeners" -}}
+{{- $settings := include "kafka-k8s.kafka.properties" .files | fromJson }}
+{{- $protocols := dict }}
+{{- range get $settings "listener.security.protocol.map" | splitList "," }}
+{{- $_ := set $protocols (regexFind "^[^:]*" .) (regexFind "[^:]*$" .) }}
+{{- end }}
+{{- $ports := dict }}
+{{- $logins := dict }}
+{{- range get $settings "listeners" | splitList "," | compact }}
+{{- $listener := regexFind "^[^:]*" . }}
+{{- $name := lower $listener }}
+{{- if not (regexMatch "^(replication|controller)(_tls)?$" $name) }}
+{{- $_ := set $ports $name (printf "%s %s" (regexFind "[^:]*$" .) (get $protocols $listener)) }}
+{{- $_ := set $logins $name (get $settings (printf "listener.name.%s.sasl.enabled.mechanisms" $name) | splitList "," | compact) }}
+{{- end }}
+{{- end }}
+{{- /* That between brokers of a cluster that was taken over has another name. */}}
+{{- if gt (len $ports) 1 }}
+{{- $ports = omit $ports (get $settings "inter.broker.listener.name" | lower) }}
+{{- end }}
+{{- if $settings.dataDir }}
+{{- range (first .set.spec.template.spec.containers).ports }}
+{{- if hasPrefix "client" .name }}{{ $_ := set $ports .name (printf "%d ZOOKEEPER" (int .containerPort)) }}{{ end }}
+{{- end }}
+{{- end }}
+{{- $outside := dict }}
+{{- range regexFind "advertised[.]listeners=[^\"]*" (get (.files | default dict) "start.sh") | trimPrefix "advertised.listeners=" | splitList "," }}
+{{- if not (contains "://$host:" .) }}
+{{- $address := regexReplaceAll "^[^:]*://" . "" }}
+{{- $each := regexFind "[(]echo [^|]*" $address | trimPrefix "(echo " | splitList " " | compact }}
+{{- $_ := set $outside (regexFind "^[^:]*" . | lower) ($each | default (compact (list $address))) }}
+{{- end }}
+{{- end }}
+{{- $users := list }}
+{{- range $key, $value := $settings }}
+{{- if hasSuffix ".plain.sasl.jaas.config" $key }}
+{{- range regexFindAll "user_[^ =]+=\"[$][{]env:INHERITED_CLIENT[^}]*" $value -1 }}{{ $users = append $users (trimPrefix "user_" .) }}{{ end }}
+{{- end }}
+{{- end }}
+{{- dict "ports" $ports "logins" $logins "outside" $outside "users" (uniq $users) | toJson }}
+{{- end }}
+
+{{- /*
+Who may connect to a port, but for the cluster's own pods, as JSON. Argument: the StatefulSet with its NetworkPolicy; the port's number and
+protocol; the namespace.
+*/}}
+{{- define "kafka-k8s.kafka.admitted" -}}
+{{- $running := first . }}
+{{- $names := list "" (regexFind "^[0-9]+" (index . 1)) }}
+{{- range $running.set.spec.template.spec.containers }}
+{{- range .ports }}
+{{- if has (int .containerPort | toString) $names }}{{ $names = append $names .name }}{{ end }}
+{{- end }}
+{{- end }}
+{{- $own := dig "metadata" "labels" "app.kubernetes.io/instance" "" $running.set.spec.template | print "app.kubernetes.io/instance=" }}
+{{- $everyone := empty $running.policy }}
+{{- $peers := list }}
+{{- range dig "spec" "ingress" list ($running.policy | default dict) }}
+{{- $isFor := empty .ports }}
+{{- range .ports }}{{ $isFor = or $isFor (has (.port | default "" | toString) $names) }}{{ end }}
+{{- if $isFor }}
+{{- $everyone = or $everyone (empty .from) }}
+{{- range .from }}
+{{- $namespaces := list (index $ 2 | print "kubernetes.io/metadata.name=") }}
+{{- if hasKey . "namespaceSelector" }}{{ $namespaces = include "kafka-k8s.kafka.requirements" .namespaceSelector | fromJsonArray }}{{ end }}
+{{- $pods := include "kafka-k8s.kafka.requirements" .podSelector | fromJsonArray }}
+{{- if not (has $own $pods) }}
+{{- $peers = append $peers (dict "from" . "cidr" (dig "ipBlock" "cidr" "" .) "except" (dig "ipBlock" "except" list .) "namespaces" $namespaces "pods" $pods) }}
+{{- end }}
+{{- end }}
+{{- end }}
+{{- end }}
+{{- dict "everyone" $everyone "peers" $peers | toJson }}
+{{- end }}
+
+{{- /* What a selector of labels asks for, as a JSON array. */}}
+{{- define "kafka-k8s.kafka.requirements" -}}
+{{- $all := list }}
+{{- range $label, $text := (. | default dict).matchLabels }}{{ $all = append $all (printf "%s=%s" $label $text) }}{{ end }}
+{{- range (. | default dict).matchExpressions }}
+{{- $values := .values | default list | sortAlpha | join ", " }}
+{{- $all = append $all (ternary (printf "%s=%s" .key $values) (printf "%s %s %s" .key .operator $values) (and (eq .operator "In") (not (contains "," $values)))) }}
+{{- end }}
+{{- toJson $all }}
+{{- end }}
+
+{{- /*
+Whom the policies before let in, and those after do not, as JSON: words for a message, and entries of a policy. Argument: who may connect
+before and after; the namespace; the addresses outside of the listener, if it has any.
+*/}}
+{{- define "kafka-k8s.kafka.lost" -}}
+{{- $words := list }}
+{{- $peers := list }}
+{{- $clients := (index . 0).peers }}
+{{- if (index . 0).everyone }}
+{{- $clients = list (dict "cidr" "" "namespaces" (list (index . 2 | print "kubernetes.io/metadata.name="))) (dict "cidr" "" "namespaces" list) }}
+{{- if index . 3 }}{{ $clients = append $clients (dict "cidr" "0.0.0.0/0") }}{{ end }}
+{{- end }}
+{{- range $client := $clients }}
+{{- $admitted := (index $ 1).everyone }}
+{{- range $peer := (index $ 1).peers }}
+{{- $admits := and (eq (empty $peer.cidr) (empty $client.cidr)) (include "kafka-k8s.kafka.contains" (list $peer.cidr $client.cidr)) }}
+{{- range $peer.except }}{{ $admits = and $admits (has . ($client.except | default list)) }}{{ end }}
+{{- range $peer.pods }}{{ $admits = and $admits (has . ($client.pods | default list)) }}{{ end }}
+{{- /* Nobody knows here which labels a namespace has that is selected by its name. */}}
+{{- $byName := contains "kubernetes.io/metadata.name=" (join "," $client.namespaces) | and (not (contains "kubernetes.io/metadata.name=" (join "," $peer.namespaces))) }}
+{{- range ternary list $peer.namespaces (or $byName (not (empty $peer.cidr))) }}{{ $admits = and $admits (has . $client.namespaces) }}{{ end }}
+{{- $admitted = or $admitted $admits }}
+{{- end }}
+{{- if not $admitted }}
+{{- $peers = append $peers $client }}
+{{- $labels := join ", " $client.pods | printf "with the labels %s " }}
+{{- $from := join ", " $client.namespaces | printf "in namespaces with the labels %s" }}
+{{- if $client.cidr }}
+{{- $from = ternary "outside the Kubernetes cluster" (print "with addresses in " $client.cidr) (eq $client.cidr "0.0.0.0/0") }}
+{{- else if not $client.namespaces }}
+{{- $from = "in other namespaces" }}
+{{- else if and (eq 1 (len $client.namespaces)) (hasPrefix "kubernetes.io/metadata.name=" (first $client.namespaces)) }}
+{{- $from = first $client.namespaces | trimPrefix "kubernetes.io/metadata.name=" | print "in the namespace " }}
+{{- end }}
+{{- $words = append $words (print (ternary $labels "" (not (empty $client.pods))) $from) }}
+{{- end }}
+{{- end }}
+{{- dict "words" (uniq $words) "peers" $peers | toJson }}
+{{- end }}
+
+{{- /* Not empty if all IPv4 addresses of the second range are in the first, or both are equal. */}}
+{{- define "kafka-k8s.kafka.contains" -}}
+{{- $numbers := list }}
+{{- $free := splitList "/" (first .) | last | int | sub 32 | int }}
+{{- $size := 1 }}
+{{- range until (max 0 $free | int) }}{{ $size = mul 2 $size }}{{ end }}
+{{- range . }}
+{{- $number := 0 }}
+{{- range regexFind "^[0-9.]+/" . | trimSuffix "/" | splitList "." }}{{ $number = mul 256 $number | add (int .) }}{{ end }}
+{{- $numbers = append $numbers (div $number $size) }}
+{{- end }}
+{{- $isNarrower := le (splitList "/" (first .) | last | int) (splitList "/" (last .) | last | int) }}
+{{- if or (eq (first .) (last .)) (and (contains "." (first .)) (contains "." (last .)) $isNarrower (eq (first $numbers) (last $numbers))) }}true{{ end }}
+{{- end }}

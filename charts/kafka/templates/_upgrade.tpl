@@ -1,0 +1,280 @@
+{{- /*
+Labels and annotations of a claim template that runs, as YAML; nothing at an installation. Kubernetes refuses to update them, and reads them
+only when it creates a claim. Argument: the root, the component of the StatefulSet, the name of the claim template.
+*/}}
+{{- define "kafka-k8s.kafka.runningClaim" -}}
+{{- if (first .).Release.IsUpgrade }}
+{{- $selector := include (printf "kafka-k8s.kafka.%s.selectorLabels" (index . 1)) (first .) | fromYaml | toJson }}
+{{- range (lookup "apps/v1" "StatefulSet" (first .).Release.Namespace "").items }}
+{{- if eq $selector (toJson .spec.selector.matchLabels) }}
+{{- range .spec.volumeClaimTemplates }}
+{{- if eq .metadata.name (last $) }}
+{{- merge (pick .metadata "annotations") (dict "labels" (.metadata.labels | default dict)) | toYaml }}
+{{- end }}
+{{- end }}
+{{- end }}
+{{- end }}
+{{- end }}
+{{- end }}
+
+{{- /* The labels of this cluster's claims if tools may prune one of them; else nothing. Argument: the root. */}}
+{{- define "kafka-k8s.kafka.prunedClaims" -}}
+{{- $pruned := "" }}
+{{- if .Release.IsUpgrade }}
+{{- range (lookup "v1" "PersistentVolumeClaim" .Release.Namespace "").items }}
+{{- $labels := pick (.metadata.labels | default dict) "app.kubernetes.io/instance" "app.kubernetes.io/name" }}
+{{- $ours := eq (toJson $labels) (dict "app.kubernetes.io/instance" (include "kafka-k8s.kafka.fullname" $) "app.kubernetes.io/name" "kafka" | toJson) }}
+{{- if and $ours (not (hasKey (.metadata.annotations | default dict) "kustomize.toolkit.fluxcd.io/prune")) }}
+{{- $pruned = include "kafka-k8s.kafka.pairs" $labels | replace " " "," }}
+{{- end }}
+{{- end }}
+{{- end }}
+{{- $pruned }}
+{{- end }}
+
+{{- /*
+The version of Kafka that an upgrade replaces by another one; else nothing. If image.digest keeps it, it is in .pinnedVersion instead.
+Argument: the root.
+*/}}
+{{- define "kafka-k8s.kafka.replacedVersion" -}}
+{{- if .Release.IsUpgrade }}
+{{- $selector := include "kafka-k8s.kafka.broker.selectorLabels" . | fromYaml | toJson }}
+{{- range (lookup "apps/v1" "StatefulSet" .Release.Namespace "").items }}
+{{- $running := get (.metadata.labels | default dict) "app.kubernetes.io/version" }}
+{{- if and (eq $selector (toJson .spec.selector.matchLabels)) (ne $running (include "kafka-k8s.kafka.version" $)) }}
+{{- if and $.Values.image.digest (hasSuffix $.Values.image.digest (first .spec.template.spec.containers).image) }}
+{{- $_ := set $ "pinnedVersion" $running }}
+{{- else }}
+{{- $running }}
+{{- end }}
+{{- end }}
+{{- end }}
+{{- end }}
+{{- end }}
+
+{{- /* Problems of an upgrade, as a JSON array. Argument: the root. */}}
+{{- define "kafka-k8s.kafka.upgrade" -}}
+{{- $after := include "kafka-k8s.kafka.rendered" . | fromJson }}
+{{- $before := dict }}
+{{- range $name, $rendered := $after }}
+{{- with include "kafka-k8s.kafka.running" (list $ $rendered) | fromJson }}
+{{- $_ := set $before $name . }}
+{{- end }}
+{{- end }}
+{{- range (lookup "apps/v1" "StatefulSet" .Release.Namespace "").items }}
+{{- /* An umbrella chart may hold others like this one, each with its own name in this label. */}}
+{{- $ours := or $.Chart.IsRoot (regexMatch (printf "^%s-[0-9]+[.]" $.Chart.Name) (get (.metadata.labels | default dict) "helm.sh/chart")) }}
+{{- $release := ternary (get (.metadata.annotations | default dict) "meta.helm.sh/release-name") "" $ours }}
+{{- $app := get (.metadata.labels | default dict) "app.kubernetes.io/name" }}
+{{- if and (eq $release $.Release.Name) (eq $app "kafka") (not (hasKey $after .metadata.name)) }}
+{{- $_ := set $before .metadata.name (dict "set" . "files" (lookup "v1" "ConfigMap" $.Release.Namespace (include "kafka-k8s.kafka.configMap" . | default "-")).data) }}
+{{- end }}
+{{- end }}
+{{- /* For NOTES.txt. */}}
+{{- $_ := include "kafka-k8s.kafka.restarts" (dict "before" $before "after" $after) | set . "restarts" }}
+{{- include "kafka-k8s.kafka.changes" (dict "before" $before "after" $after "emptied" (include "kafka-k8s.kafka.emptied" . | fromJson) "root" .) }}
+{{- end }}
+
+{{- /*
+Names of the StatefulSets whose pods restart. What only the running pod template has is mostly no change: Kubernetes adds defaults, and Helm
+keeps what other tools add. Argument: the StatefulSets before and after by name.
+*/}}
+{{- define "kafka-k8s.kafka.restarts" -}}
+{{- $names := list }}
+{{- range $name, $rendered := .after }}
+{{- with get $.before $name }}
+{{- $after := $rendered.set.spec.template }}
+{{- $running := .set.spec.template }}
+{{- $added := include "kafka-k8s.kafka.differs" (list "" $after $running) }}
+{{- $removed := include "kafka-k8s.kafka.differs" (list "" (pick (first $running.spec.containers) "lifecycle" "resources") (first $after.spec.containers)) }}
+{{- if or $added $removed }}
+{{- $names = append $names $name }}
+{{- end }}
+{{- end }}
+{{- end }}
+{{- join ", " $names }}
+{{- end }}
+
+{{- /* Some text if a tree has anything that another one lacks; else nothing. Argument: the path of both, the tree, the other one. */}}
+{{- define "kafka-k8s.kafka.differs" -}}
+{{- $path := first . }}
+{{- $own := index . 1 }}
+{{- $other := index . 2 }}
+{{- if kindIs "map" $own }}
+{{- range $key, $part := $own }}
+{{- include "kafka-k8s.kafka.differs" (list (print $path "/" $key) $part (get (ternary $other dict (kindIs "map" $other)) $key)) }}
+{{- end }}
+{{- else if kindIs "slice" $own }}
+{{- range $item := $own }}
+{{- $found := false }}
+{{- range ternary $other list (kindIs "slice" $other) }}
+{{- if not $found }}{{ $found = empty (include "kafka-k8s.kafka.differs" (list $path $item .)) }}{{ end }}
+{{- end }}
+{{- if not $found }}x{{ end }}
+{{- end }}
+{{- else if regexMatch "/(resources/(limits|requests)/.*|sizeLimit|divisor)$" $path }}
+{{- /* Kubernetes stores 0.5 as 500m, and 1024Mi as 1Gi. */}}
+{{- $unit := ternary "kafka-k8s.kafka.millis" "kafka-k8s.kafka.bytes" (hasSuffix "/cpu" $path) }}
+{{- if ne (include $unit $own) (include $unit $other) }}x{{ end }}
+{{- else if and (or $own $other) (ne (toJson $own) (toJson $other)) }}x{{ end }}
+{{- end }}
+
+{{- /* The ids of brokers that a Job empties, its name, and whether it is complete or has failed, as JSON. Argument: the root. */}}
+{{- define "kafka-k8s.kafka.emptied" -}}
+{{- $emptied := dict "ids" list }}
+{{- $name := include "kafka-k8s.kafka.fullname" . | printf "%s-topics-program" }}
+{{- $program := lookup "v1" "ConfigMap" .Release.Namespace $name }}
+{{- $files := dig "data" dict $program }}
+{{- with get $files "rebalancing.properties" | regexFind "leaving=[0-9].*" | trimPrefix "leaving=" }}
+{{- $job := get $files "replicas-job" }}
+{{- $running := lookup "batch/v1" "Job" $.Release.Namespace $job }}
+{{- $emptied = dict "ids" (splitList "," .) "job" $job "gone" (empty $running) }}
+{{- /* After a rollback, the brokers that this one emptied may have replicas again. */}}
+{{- range (lookup "batch/v1" "Job" $.Release.Namespace "").items }}
+{{- if and $running (hasPrefix (include "kafka-k8s.kafka.fullname" $ | printf "%s-replicas-") .metadata.name) }}
+{{- if gt (.metadata.creationTimestamp | default "") ($running.metadata.creationTimestamp | default "") }}
+{{- $_ := set $emptied "gone" true }}
+{{- end }}
+{{- end }}
+{{- end }}
+{{- range dig "status" "conditions" list $running }}
+{{- if eq .status "True" }}
+{{- $_ := set $emptied (lower .type) true }}
+{{- end }}
+{{- end }}
+{{- end }}
+{{- toJson $emptied }}
+{{- end }}
+
+{{- /*
+The StatefulSets of this chart by name, each with the files of its pods, their static volumes, NetworkPolicy and Services, as JSON.
+Argument: the root.
+*/}}
+{{- define "kafka-k8s.kafka.rendered" -}}
+{{- $sets := dict }}
+{{- $files := dict }}
+{{- $volumes := dict }}
+{{- $policies := dict }}
+{{- $services := dict }}
+{{- range $template := list "broker/bootstrap-service.yaml" "broker/configmap.yaml" "broker/external-bootstrap-service.yaml" "broker/external-nodeport-service.yaml" "broker/external-service.yaml" "broker/headless-service.yaml" "broker/networkpolicy.yaml" "broker/statefulset.yaml" "controller/configmap.yaml" "controller/headless-service.yaml" "controller/networkpolicy.yaml" "controller/statefulset.yaml" "kafka-exporter/networkpolicy.yaml" "monitoring/configmap.yaml" "topics/networkpolicy.yaml" }}
+{{- range include (print $.Template.BasePath "/" $template) $ | splitList "\n---\n" }}
+{{- with fromYaml . }}
+{{- if eq .kind "StatefulSet" }}
+{{- $_ := set $sets .metadata.name . }}
+{{- else if eq .kind "PersistentVolume" }}
+{{- $_ := set $volumes .metadata.name . }}
+{{- else if eq .kind "NetworkPolicy" }}
+{{- $_ := set $policies .metadata.name . }}
+{{- else if eq .kind "ConfigMap" }}
+{{- $_ := set $files .metadata.name .data }}
+{{- else if not (or (eq "None" (.spec.clusterIP | default "")) (hasKey .spec.selector "statefulset.kubernetes.io/pod-name")) }}
+{{- $_ := set $services .metadata.name . }}
+{{- end }}
+{{- end }}
+{{- end }}
+{{- end }}
+{{- $all := dict }}
+{{- range $name, $set := $sets }}
+{{- $own := dict }}
+{{- range $volume, $object := $volumes }}
+{{- if eq (get .metadata.labels "app.kubernetes.io/component") (get $set.metadata.labels "app.kubernetes.io/component") }}
+{{- $_ := set $own $volume . }}
+{{- end }}
+{{- end }}
+{{- /* All brokers have the same Services. */}}
+{{- $entrances := ternary $services dict (eq "broker" (get $set.metadata.labels "app.kubernetes.io/component")) }}
+{{- $_ := set $all $name (dict "set" $set "files" (get $files (include "kafka-k8s.kafka.configMap" $set)) "volumes" $own "policy" (get $policies $name) "services" $entrances) }}
+{{- end }}
+{{- toJson $all }}
+{{- end }}
+
+{{- /*
+The StatefulSet that runs under the name of a rendered one, with the same beside it, as JSON; {} if there is none. Argument: the
+root, the rendered one with what belongs to it: whoever may not create volumes or policies may not read them either.
+*/}}
+{{- define "kafka-k8s.kafka.running" -}}
+{{- $namespace := (first .).Release.Namespace }}
+{{- $rendered := (last .).set }}
+{{- $set := lookup "apps/v1" "StatefulSet" $namespace $rendered.metadata.name }}
+{{- if not (and $set $set.spec.replicas) }}
+{{- $pods := (lookup "v1" "Pod" $namespace "").items }}
+{{- $claims := (lookup "v1" "PersistentVolumeClaim" $namespace "").items }}
+{{- $set = include "kafka-k8s.kafka.left" (dict "set" $set "rendered" $rendered "pods" $pods "claims" $claims) | fromJson }}
+{{- end }}
+{{- if $set }}
+{{- $volumes := dict }}
+{{- range $name, $volume := (last .).volumes }}
+{{- with lookup "v1" "PersistentVolume" "" $name }}
+{{- $_ := set $volumes $name . }}
+{{- end }}
+{{- end }}
+{{- $policy := dict }}
+{{- if (last .).policy }}
+{{- $policy = lookup "networking.k8s.io/v1" "NetworkPolicy" $namespace $rendered.metadata.name }}
+{{- end }}
+{{- $services := dict }}
+{{- with (last .).services }}
+{{- /* Its name by default, too: the description may have given it another one since. */}}
+{{- range $name := keys . | sortAlpha | concat (list (include "kafka-k8s.kafka.fullname" (first $) | printf "%s-bootstrap")) }}
+{{- $service := lookup "v1" "Service" $namespace $name }}
+{{- if eq (dig "metadata" "annotations" "meta.helm.sh/release-name" "" $service) (first $).Release.Name }}
+{{- $_ := set $services $name $service }}
+{{- end }}
+{{- end }}
+{{- end }}
+{{- dict "set" $set "policy" $policy "services" $services "files" (lookup "v1" "ConfigMap" $namespace (include "kafka-k8s.kafka.configMap" $set | default "-")).data "volumes" $volumes | toJson }}
+{{- else }}
+{{- dict | toJson }}
+{{- end }}
+{{- end }}
+
+{{- /*
+What a StatefulSet was before it was scaled to 0, by its claims; or deleted with --cascade=orphan, by its pods, and without any by
+its claims. As JSON; {} if nothing is left. Argument: the StatefulSet, if there is one; the rendered one; pods and claims.
+*/}}
+{{- define "kafka-k8s.kafka.left" -}}
+{{- $name := .rendered.metadata.name }}
+{{- $pod := .rendered.spec.template }}
+{{- $pods := 0 }}
+{{- range .pods }}
+{{- if regexMatch (printf "^%s-[0-9]+$" $name) .metadata.name }}
+{{- $pod = . }}
+{{- $pods = regexFind "[0-9]+$" .metadata.name | int | add1 | max $pods }}
+{{- end }}
+{{- end }}
+{{- $templates := list }}
+{{- range .rendered.spec.volumeClaimTemplates }}
+{{- $templates = append $templates .metadata.name }}
+{{- end }}
+{{- $claims := 0 }}
+{{- range .claims }}
+{{- if regexMatch (printf "^(%s)-%s-[0-9]+$" (join "|" $templates) $name) .metadata.name }}
+{{- $claims = regexFind "[0-9]+$" .metadata.name | int | add1 | max $claims }}
+{{- end }}
+{{- end }}
+{{- if .set }}
+{{- $_ := set .set.spec "replicas" $claims }}
+{{- toJson .set }}
+{{- else if or $pods $claims }}
+{{- /* Pods do not say their version; the image does, if its tags are those of Kafka. */}}
+{{- $version := get .rendered.metadata.labels "app.kubernetes.io/version" }}
+{{- if contains (print ":" $version) (first .rendered.spec.template.spec.containers).image }}
+{{- $version = regexFind ":[0-9]+[.][0-9.]+" (first $pod.spec.containers).image | trimPrefix ":" }}
+{{- end }}
+{{- dict
+  "metadata" (dict "name" $name "labels" (dict "app.kubernetes.io/version" $version))
+  "spec" (dict "replicas" (default $claims $pods) "template" $pod "volumeClaimTemplates" .rendered.spec.volumeClaimTemplates)
+  | toJson }}
+{{- else }}
+{{- dict | toJson }}
+{{- end }}
+{{- end }}
+
+{{- /* The name of the ConfigMap with the files of a StatefulSet's pods. */}}
+{{- define "kafka-k8s.kafka.configMap" -}}
+{{- range .spec.template.spec.volumes }}
+{{- if eq .name "config" }}
+{{- dig "configMap" "name" "" . }}
+{{- end }}
+{{- end }}
+{{- end }}

@@ -1,0 +1,124 @@
+{{- /* The Secret with the certificate of the pods. */}}
+{{- define "kafka-k8s.kafka.tlsSecret" -}}
+{{- .Values.tls.existingSecret | default (include "kafka-k8s.kafka.fullname" . | printf "%s-tls") }}
+{{- end }}
+
+{{- /* All users that the Job creates, each with the name of its file and with the defaults of its fields, as JSON. */}}
+{{- define "kafka-k8s.kafka.logins" -}}
+{{- $users := .Values.users | default list }}
+{{- if and .Values.tls.enabled .Values.companions.kafkaExporter.enabled }}
+{{- $name := include "kafka-k8s.kafka.fullname" . | printf "%s-kafka-exporter" }}
+{{- $users = dict "file" "companion.kafka-exporter" "name" $name "describes" (list "*") | append $users }}
+{{- end }}
+{{- $logins := list }}
+{{- range $users }}
+{{- $login := dict "name" .name "file" (.file | default .name) "secret" (.secret | default (print .name "-kafka-credentials")) "passwordSecret" (.passwordSecret | default "") }}
+{{- range $field, $names := pick . "consumes" "produces" "describes" "owns" "groups" "transactionalIds" }}
+{{- with $names }}{{ $_ := uniq . | sortAlpha | set $login $field }}{{ end }}
+{{- end }}
+{{- if and (or .consumes .owns) (not .groups) }}
+{{- $_ := set $login "groups" (list .name) }}
+{{- end }}
+{{- $logins = append $logins $login }}
+{{- end }}
+{{- toJson $logins }}
+{{- end }}
+
+{{- /* The Secrets that the Job fills, as JSON. */}}
+{{- define "kafka-k8s.kafka.credentials" -}}
+{{- $names := list }}
+{{- range include "kafka-k8s.kafka.logins" . | fromJsonArray }}{{ $names = append $names .secret }}{{ end }}
+{{- toJson $names }}
+{{- end }}
+
+{{- /* The existing Secrets from which the Job reads passwords, as JSON. */}}
+{{- define "kafka-k8s.kafka.passwordSecrets" -}}
+{{- $names := list }}
+{{- range include "kafka-k8s.kafka.logins" . | fromJsonArray }}{{ $names = append $names .passwordSecret }}{{ end }}
+{{- compact $names | uniq | toJson }}
+{{- end }}
+
+{{- /* Not empty if Jobs change topics, users or replicas. */}}
+{{- define "kafka-k8s.kafka.hasJobs" -}}
+{{- if or .Values.topics .Values.rebalancing (include "kafka-k8s.kafka.logins" . | fromJsonArray) }}true{{ end }}
+{{- end }}
+
+{{- /* A file of properties for each user, by its name, as JSON. */}}
+{{- define "kafka-k8s.kafka.users" -}}
+{{- $cluster := include "kafka-k8s.kafka.fullname" . }}
+{{- $server := printf "%s.%s.svc:9092" (printf "%s-bootstrap" (include "kafka-k8s.kafka.fullname" .)) .Release.Namespace }}
+{{- $files := dict }}
+{{- range $login := include "kafka-k8s.kafka.logins" . | fromJsonArray }}
+{{- $lines := list (print "user=" .name) }}
+{{- range list (list "consumes" "consumes") (list "produces" "produces") (list "describes" "describes") (list "owns" "owns") (list "groups" "groups") (list "transactionalIds" "transactional.ids") }}
+{{- $key := last . }}
+{{- with get $login (first .) }}{{ $lines = print $key "=" (join "," .) | append $lines }}{{ end }}
+{{- end }}
+{{- $lines = concat $lines (list (print "cluster=" $cluster) (print "secret=" .secret) "scram=true") }}
+{{- with .passwordSecret }}{{ $lines = print "password.secret=" . | append $lines }}{{ end }}
+{{- $lines = concat $lines (list "authority=/etc/kafka-tls/cluster/ca.crt" (print "client.bootstrap.servers=" $server) "client.security.protocol=SASL_SSL") }}
+{{- range .groups }}
+{{- if not (hasSuffix "*" .) }}
+{{- $lines = print "client.group.id=" . | append $lines }}
+{{- break }}
+{{- end }}
+{{- end }}
+{{- $_ := append $lines "" | join "\n" | replace `\` `\\` | set $files .file }}
+{{- end }}
+{{- toJson $files }}
+{{- end }}
+
+{{- /* What is wrong with the certificate and the users, each problem in a line. Argument: the root. */}}
+{{- define "kafka-k8s.kafka.tlsProblems" -}}
+{{- $tls := .Values.tls }}
+{{- if not (or $tls.issuer $tls.existingSecret) }}
+tls.enabled: needs a certificate. Set tls.issuer to the name of a cert-manager issuer, or set tls.existingSecret and tls.subject
+{{- else if and $tls.existingSecret (not $tls.subject) }}
+tls.subject: is empty, so the brokers would deny each other access. Set the subject of the certificate in {{ $tls.existingSecret }}, such as CN=kafka
+{{- end }}
+{{- $superUsers := include "kafka-k8s.kafka.superUsers" . | splitList ";" }}
+{{- if has (first $superUsers) (rest $superUsers) }}
+superUsers: {{ first $superUsers | trimPrefix "User:" }} is the cluster's own user, which always has full access. Remove it
+{{- end }}
+{{- $logins := include "kafka-k8s.kafka.logins" . | fromJsonArray }}
+{{- $tlsSecret := include "kafka-k8s.kafka.tlsSecret" . }}
+{{- $topics := list }}
+{{- range .Values.topics }}{{ if not .deleted }}{{ $topics = append $topics .name }}{{ end }}{{ end }}
+{{- $owned := list }}
+{{- range $logins }}{{ $owned = concat $owned (.owns | default list) }}{{ end }}
+{{- $names := list }}
+{{- $secrets := append (include "kafka-k8s.kafka.pullSecrets" . | fromJsonArray) $tlsSecret }}
+{{- range $login := $logins }}
+{{- $path := print "users[" .name "]" }}
+{{- if has .name $names }}
+{{ $path }}: is listed twice. Give each user a unique name
+{{- else if has .secret $secrets }}
+{{ $path }}.secret: {{ .secret }} is already used by another user or by the cluster. Give each user its own Secret
+{{- end }}
+{{- $names = append $names .name }}
+{{- $secrets = append $secrets .secret }}
+{{- if has (print "User:" .name) $superUsers }}
+{{ $path }}: is also listed in superUsers, so ACLs would not restrict it. Use a different name, or remove it from superUsers
+{{- end }}
+{{- if has .passwordSecret (append (include "kafka-k8s.kafka.credentials" $ | fromJsonArray) $tlsSecret) }}
+{{ $path }}.passwordSecret: {{ .passwordSecret }} is already used by a user or by the cluster. Use a separate Secret that contains only this password
+{{- end }}
+{{- if not (pick . "consumes" "produces" "describes" "owns" "groups" "transactionalIds") }}
+{{ $path }}: may not use any topic. Add produces or consumes, such as consumes: [orders], or remove the user
+{{- end }}
+{{- range $field, $given := pick . "owns" "groups" "transactionalIds" }}
+{{- if has "*" $given }}
+{{ $path }}.{{ $field }}: "*" also matches the names of other users. Use a prefix such as {{ $login.name }}-*
+{{- end }}
+{{- end }}
+{{- range $field, $given := pick . "consumes" "produces" }}
+{{- range $topic := $given }}
+{{- $exists := or (has . $topics) (hasSuffix "*" .) (hasPrefix "__" .) }}
+{{- range $owned }}{{ $exists = or $exists (eq . $topic) (and (hasSuffix "*" .) (hasPrefix (trimSuffix "*" .) $topic)) }}{{ end }}
+{{- if not $exists }}
+{{ $path }}.{{ $field }}: {{ $topic }} is not in the value topics, or is marked as deleted. Add the topic there, or correct the name
+{{- end }}
+{{- end }}
+{{- end }}
+{{- end }}
+{{- end }}

@@ -1,0 +1,22 @@
+{{ include "kafka-k8s.kafka.values" . -}}
+apiVersion: v1
+kind: Service
+metadata:
+  name: {{ include "kafka-k8s.kafka.fullname" . }}-bootstrap
+  namespace: {{ .Release.Namespace | quote }}
+  {{- /* Annotations of all objects, annotations of the bootstrap service */}}
+  {{- if or .Values.commonAnnotations .Values.service.annotations }}
+  annotations:
+    {{- include "kafka-k8s.kafka.entries" (list 4 .Values.commonAnnotations .Values.service.annotations) }}
+  {{- end }}
+  labels:
+    {{- include "kafka-k8s.kafka.broker.labels" . | nindent 4 }}
+spec:
+  ports:
+  - name: client
+    port: 9092
+    protocol: TCP
+    targetPort: client
+  selector:
+    {{- include "kafka-k8s.kafka.broker.selectorLabels" . | nindent 4 }}
+  type: {{ default "ClusterIP" .Values.service.type }}

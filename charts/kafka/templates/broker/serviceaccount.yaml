@@ -1,0 +1,14 @@
+{{ include "kafka-k8s.kafka.values" . -}}
+apiVersion: v1
+kind: ServiceAccount
+metadata:
+  name: {{ include "kafka-k8s.kafka.fullname" . }}-broker
+  namespace: {{ .Release.Namespace | quote }}
+  {{- /* Annotations of the ServiceAccount, annotations of all objects */}}
+  {{- if or .Values.serviceAccount.annotations .Values.commonAnnotations }}
+  annotations:
+    {{- include "kafka-k8s.kafka.entries" (list 4 .Values.serviceAccount.annotations .Values.commonAnnotations) }}
+  {{- end }}
+  labels:
+    {{- include "kafka-k8s.kafka.broker.labels" . | nindent 4 }}
+automountServiceAccountToken: false

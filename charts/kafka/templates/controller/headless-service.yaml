@@ -1,0 +1,39 @@
+{{ include "kafka-k8s.kafka.values" . -}}
+{{- if .Values.controller.enabled }}
+apiVersion: v1
+kind: Service
+metadata:
+  name: {{ include "kafka-k8s.kafka.fullname" . }}-controller-headless
+  namespace: {{ .Release.Namespace | quote }}
+  {{- /* Annotations of all objects */}}
+  {{- if .Values.commonAnnotations }}
+  annotations:
+    {{- include "kafka-k8s.kafka.entries" (list 4 .Values.commonAnnotations) }}
+  {{- end }}
+  labels:
+    {{- include "kafka-k8s.kafka.controller.labels" . | nindent 4 }}
+spec:
+  clusterIP: None
+  ports:
+  {{- if .Values.tls.enabled }}
+  - name: controller-tls
+    port: 9193
+    protocol: TCP
+    targetPort: controller-tls
+  {{- else }}
+  - name: controller
+    port: 9093
+    protocol: TCP
+    targetPort: controller
+  {{- end }}
+  {{- if .Values.metrics.enabled }}
+  - name: metrics
+    port: 9404
+    protocol: TCP
+    targetPort: metrics
+  {{- end }}
+  publishNotReadyAddresses: true
+  selector:
+    {{- include "kafka-k8s.kafka.controller.selectorLabels" . | nindent 4 }}
+  type: ClusterIP
+{{- end }}

@@ -1,0 +1,5 @@
+{{ include "kafka-k8s.kafka.values" . -}}
+{{- range .Values.extraObjects }}
+---
+{{ toYaml . }}
+{{- end }}

@@ -1,0 +1,44 @@
+{{ include "kafka-k8s.kafka.values" . -}}
+{{- /* Jobs */}}
+{{- if include "kafka-k8s.kafka.hasJobs" . }}
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: {{ include "kafka-k8s.kafka.fullname" . }}-topics-program
+  namespace: {{ .Release.Namespace | quote }}
+  {{- /* Annotations of all objects */}}
+  {{- if .Values.commonAnnotations }}
+  annotations:
+    {{- include "kafka-k8s.kafka.entries" (list 4 .Values.commonAnnotations) }}
+  {{- end }}
+  labels:
+    {{- include "kafka-k8s.kafka.topics.labels" . | nindent 4 }}
+binaryData:
+  provisioner.jar: {{ .Files.Get "files/provisioner.jar.base64" | required "files/provisioner.jar.base64 is missing. Copy the whole folder of the chart, and let no .helmignore leave this file out" }}
+data:
+  {{- if .Values.tls.enabled }}
+  admin.properties: |
+    {{- include "kafka-k8s.kafka.files.admin.properties" . | nindent 4 }}
+  {{- end }}
+  log4j2.yaml: |
+    # Rendered by kafka-k8s: to the container's output only.
+    Configuration:
+      Appenders:
+        Console:
+          name: stdout
+          PatternLayout:
+            pattern: "[%d] %p %m (%c)%n"
+      Loggers:
+        Root:
+          level: ERROR
+          AppenderRef:
+            ref: stdout
+  {{- /* Rebalancing */}}
+  {{- if .Values.rebalancing }}
+  rebalancing.properties: |
+    brokers={{ include "kafka-k8s.kafka.brokerIds" (list . "all") }}
+    leaving={{ include "kafka-k8s.kafka.brokerIds" (list . "leaving") }}
+    bytes.per.second={{ include "kafka-k8s.kafka.bytes" .Values.rebalancing }}
+  replicas-job: {{ include "kafka-k8s.kafka.job" (list . "replicas") }}
+  {{- end }}
+{{- end }}
