@@ -220,7 +220,8 @@ final class Explainer {
         List<Condition> conditions = new ArrayList<>();
         List<TemplateNode> found = new ArrayList<>();
         Optional<Unexplained> ambiguous = Optional.empty();
-        for (Condition condition : scope.literals()) {
+        // With two plain sides, a negation would only find the same again.
+        for (Condition condition : depth == 1 ? scope.positive() : scope.literals()) {
             try {
                 Optional<TemplateNode> then = side(scope, values, condition, path, 1);
                 Optional<TemplateNode> otherwise =
@@ -247,6 +248,9 @@ final class Explainer {
 
     private Optional<TemplateNode> side(Scope scope, Object[] values, Condition condition, String path, int depth) {
         BitSet chosen = scope.truth(condition);
+        if (depth == 1 && all(values, String.class) && !TextParser.mayParse(scope, values, chosen)) {
+            return Optional.empty();
+        }
         Object[] some = some(values, chosen);
         Scope inside = scope.where(chosen);
         return fixed(inside, some)

@@ -45,10 +45,11 @@ public final class Probes<M> {
         contents(on, "with everything on");
         fromEverythingOff(needed);
         Combinations random = new Combinations(lenses, SEED);
-        for (int i = 0; i < combinations; i++) {
+        boolean hasSwitches = lenses.stream().anyMatch(Lens::isSwitch);
+        for (int i = 0; i < (hasSwitches ? combinations / 2 : combinations); i++) {
             add(random.next(i % 2 == 0), "with all settings at random");
         }
-        switched(combinations);
+        switched(hasSwitches ? combinations : 0);
     }
 
     /**
@@ -56,9 +57,6 @@ public final class Probes<M> {
      * the same positions of the switches are probed whatever other lenses a model has.
      */
     private void switched(int count) {
-        if (lenses.stream().noneMatch(Lens::isSwitch)) {
-            return;
-        }
         List<SplittableRandom> randoms = lenses.stream()
                 .map(lens -> new SplittableRandom(lens.helm().hashCode()))
                 .toList();

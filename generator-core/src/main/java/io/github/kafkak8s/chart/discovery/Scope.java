@@ -137,6 +137,11 @@ final class Scope {
         return literals;
     }
 
+    /** The literals without their negations. */
+    List<Condition> positive() {
+        return literals().subList(0, literals().size() / 2);
+    }
+
     /** The chosen points. */
     Scope where(BitSet chosen) {
         return chosen.cardinality() == points.size()

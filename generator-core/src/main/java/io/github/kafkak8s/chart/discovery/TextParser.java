@@ -1,5 +1,6 @@
 package io.github.kafkak8s.chart.discovery;
 
+import java.util.BitSet;
 import io.github.kafkak8s.chart.template.Expression;
 import java.nio.IntBuffer;
 import java.util.ArrayList;
@@ -13,6 +14,8 @@ import java.util.Set;
  * expression that all continue with. So no marker is needed, and a value may also occur where it is a mere coincidence.
  */
 final class TextParser {
+    private static final int FEW = 8;
+
     private final String[] texts;
     private final List<Expression> expressions = new ArrayList<>();
     private final List<String[]> holes = new ArrayList<>();
@@ -44,6 +47,16 @@ final class TextParser {
         TextParser parser = new TextParser(scope, texts);
         List<Object> parts = new ArrayList<>();
         return parser.parse(new int[texts.length], parts) ? Optional.of(joined(parts)) : Optional.empty();
+    }
+
+    /** False if even a few of the chosen texts have no common reading. Most conditions that are tried fail this, and it is quick. */
+    static boolean mayParse(Scope scope, Object[] texts, BitSet chosen) {
+        BitSet few = new BitSet();
+        for (int i = chosen.length() - 1; i >= 0 && few.cardinality() < FEW; i = chosen.previousSetBit(i - 1)) {
+            few.set(i);
+        }
+        String[] some = few.stream().mapToObj(i -> texts[i]).toArray(String[]::new);
+        return parse(scope.where(few), some).isPresent();
     }
 
     private boolean parse(int[] from, List<Object> parts) {

@@ -94,9 +94,16 @@
 {{- if has (include "[= prefix =].valueAt" (list $ $switch)) (list "false" `""`) }}
 {{- range $path := $paths }}
 {{- if ne (include "[= prefix =].valueAt" (list $ $path)) (get $defaults $path | toJson) }}
+[% if facts.isSwitch("controller.enabled") %]
+{{- if hasPrefix "controller." $path }}
+{{ $path }}: has no effect, because there are no dedicated controllers. For the pods that store records, use {{ trimPrefix "controller." $path }} instead. For dedicated controllers, which store only metadata, set controller.enabled to true
+{{- else if eq $path "leavingBrokers" }}
+leavingBrokers: cannot remove brokers that are also the controllers. Set it to 0
+{{- else }}
+[% endif %]
 {{ $path }}: has no effect without {{ $switch }}. Set {{ $switch }}{{ if hasSuffix ".enabled" $switch }} to true{{ end }}, or remove this value
 [% if facts.isSwitch("controller.enabled") %]
-{{- if hasPrefix "controller." $path }}. For the pods that store records, use {{ trimPrefix "controller." $path }}{{ end }}
+{{- end }}
 [% endif %]
 {{- end }}
 {{- end }}
