@@ -19,7 +19,7 @@ class EmptySectionsTest {
     Path folder;
 
     @ParameterizedTest
-    @ValueSource(strings = {"kraft-production", "zookeeper-production"})
+    @ValueSource(strings = {"ready-chart", "kraft-production", "zookeeper-production"})
     void anEmptySectionSetsNothing(String base) throws IOException {
         ChartFolder chart = ChartFolder.of(base, folder);
         Collection<String> paths = new TreeSet<>();

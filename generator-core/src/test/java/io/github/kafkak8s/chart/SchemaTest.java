@@ -40,7 +40,13 @@ class SchemaTest {
                 "replicaCount: 0 -> '/replicaCount'",
                 "replicaCount: 1001 -> '/replicaCount'",
                 "replicaCount: 2.5 -> '/replicaCount'",
-                "replicaCount: \"3\" -> '/replicaCount'",
+                "replicaCount: '1001' -> '/replicaCount': value must be 'a whole number from 1 to",
+                "replicaCount: '010' -> '/replicaCount'",
+                "replicaCount: '' -> '/replicaCount'",
+                "topics: [{name: a, partitions: '0'}] -> '/topics/0/partitions'",
+                "topics: {name: a} -> '/topics': value must be 'a list, not a map'",
+                "listeners: {client: {peers: {}}} -> '/listeners/client/peers'",
+                "enabled: 'false' -> '/enabled'",
                 "replicaCount: true -> '/replicaCount'",
                 "terminationGracePeriodSeconds: 0 -> '/terminationGracePeriodSeconds'",
                 "resources: {limits: {memory: 1Gb}} -> '/resources/limits/memory'",
@@ -53,12 +59,8 @@ class SchemaTest {
                 "resources: {requests: {cpu: \"0.000\"}} -> '/resources/requests/cpu'",
                 "resources: {requests: {cpu: 0.0001}} -> '/resources/requests/cpu'",
                 "heap: 4 GB -> '/heap'",
-                "storage: {size: 100} -> '/storage/size'",
                 "storage: {size: \"\"} -> '/storage/size'",
                 "storage: {className: Fast_Disk} -> '/storage/className'",
-                "storage: {storageClass: fast} -> value must be 'renamed to storage.className'",
-                "controller: {storage: {storageClassName: fast}} -> 'renamed to controller.storage.className'",
-                "controller: {replicaCount: 5} -> value must be 'removed, because it is fixed in this chart (see its README.md). Change the",
                 "global: {storageClass: Fast_Disk} -> '/global/storageClass'",
                 "controller: {resources: {limits: {memory: 1Gb}}} -> '/controller/resources/limits/memory'",
                 "config: {log.retention.ms: 1.5} -> '/config/log.retention.ms'",
@@ -79,15 +81,15 @@ class SchemaTest {
                 "env: {myToken: x} -> myToken",
                 "env: {KAFKA_HEAP_OPTS: x} -> KAFKA_HEAP_OPTS",
                 "env: {A-B: x} -> A-B",
-                "env: {A: 1} -> '/env/A'",
+                "env: {A: 1.10} -> '/env/A'",
+                "env: {DB_PASSWORD: 123456} -> '/env/DB_PASSWORD'",
                 "env: [{name: A, value: b}] -> '/env': value must be 'a map such as {TZ: Etc/UTC}, not a list'",
-                "extraEnvVars: [{name: A, value: b}] -> must be 'renamed to env, which is a map such as {TZ: Etc/UTC}'",
                 "podLabels: {app.kubernetes.io/name: x} -> '/podLabels/app.kubernetes.io~1name': value must be 'removed, because the chart sets it",
                 "commonLabels: {helm.sh/chart: x} -> '/commonLabels/helm.sh~1chart': value must be 'removed, because the chart sets it",
                 "commonAnnotations: {helm.sh/hook: x} -> '/commonAnnotations/helm.sh~1hook'",
-                "serviceAccount: {annotations: {a: 1}} -> '/serviceAccount/annotations/a'",
+                "serviceAccount: {annotations: {a: 1.5}} -> '/serviceAccount/annotations/a'",
                 "podLabels: {a: b c} -> '/podLabels/a'",
-                "podLabels: {a: true} -> '/podLabels/a'",
+                "podLabels: {a: 1.0} -> '/podLabels/a'",
                 "podAnnotations: {checksum/start.sh: x} -> '/podAnnotations/checksum~1start.sh'",
                 "podAnnotations: {a b: x} -> a b",
                 "nodeSelector: {a: 1} -> '/nodeSelector/a'",
@@ -107,31 +109,22 @@ class SchemaTest {
                 "image: {repository: \"a:1\"} -> '/image/repository'",
                 "image: {digest: \"sha256:00\"} -> '/image/digest'",
                 "image: {pullPolicy: Sometimes} -> '/image/pullPolicy'",
-                "persistence: {size: 8Gi} -> value must be 'renamed to storage'",
-                "controller: {persistence: {size: 8Gi}} -> value must be 'renamed to controller.storage'",
-                "provisioning: {topics: []} -> value must be 'renamed to topics, which is a list such as [{name: orders, partitions",
-                "image: {pullSecrets: [a]} -> value must be 'renamed to imagePullSecrets'",
                 "topics: [{name: __offsets}] -> value must be 'a name that does not begin with __, which is reserved for internal topics'",
                 "config: {log.retention.ms: -2} -> '/config/log.retention.ms'",
                 "config: {log.retention.ms: 0} -> value must be 'a whole number from 1 to 9223372036854775807 or -1'",
                 "config: {compression.type: snapy} -> value must be 'one of uncompressed, zstd, lz4, snappy, gzip, producer'",
                 "acceptedChanges: [yes please] -> value must be 'the name of a refused change, such as storage:kafka-broker'",
-                "auth: {clientProtocol: sasl} -> value must be 'removed, because it is fixed in this chart (see its README.md)."
-                        + " Change the Java description, and generate the chart again'",
-                "heapOpts: -Xmx4g -> value must be 'renamed to heap, which is a size such as 4Gi'",
-                "broker: {replicaCount: 5} -> value must be 'removed, because broker values are at the top level. For example, use"
-                        + " resources instead of broker.resources'",
                 "imagePullSecrets: [a, a] -> '/imagePullSecrets'",
                 "imagePullSecrets: [{secretName: a}] -> '/imagePullSecrets/0'",
                 "global: {imageRegistry: \"https://mirror.example.com\"} -> '/global/imageRegistry'",
                 "fullnameOverride: Hot -> '/fullnameOverride'",
-                "affinity: [] -> '/affinity'",
+                "affinity: [a] -> '/affinity': value must be 'a map, not a list'",
                 "affinity: {nodeAfinity: {}} -> nodeAfinity",
                 "affinity: {podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{}]}} -> topologyKey",
                 "extraObjects: [{kind: Secret}] -> '/extraObjects/0'",
-                "logLevel: info -> '/logLevel'",
+                "logLevel: verbose -> '/logLevel'",
                 "podAntiAffinity: soft -> '/podAntiAffinity'",
-                "topologySpread: \"true\" -> '/topologySpread'",
+                "topologySpread: 'no' -> '/topologySpread': value must be 'true or false'",
                 "service: {type: ExternalName} -> '/service/type'",
                 "clusterDomain: Cluster.Local -> '/clusterDomain'",
                 "listeners: {client: {peers: [{}]}} -> '/listeners/client/peers/0'",
@@ -142,7 +135,7 @@ class SchemaTest {
                 "tolerations: [{key: a, operator: Exists, value: b}] -> '/tolerations/0/value': value must be 'removed, because the operator Exists",
                 "tolerations: [{key: a, operator: Exists, effect: NoSchedule, tolerationSeconds: 1}] ->"
                         + " '/tolerations/0/tolerationSeconds': value must be 'removed, because it applies only to the effect NoExecute'",
-                "metrics: {enabled: \"false\"} -> '/metrics/enabled'",
+                "metrics: {enabled: 0} -> '/metrics/enabled'",
                 "metrics: false -> /metrics"
             })
     void theMessageNamesTheKey(String values, String key) throws IOException {
@@ -236,7 +229,7 @@ class SchemaTest {
         if (schema instanceof Map<?, ?> map) {
             boolean condition = path.endsWith("/if") || path.endsWith("/then") || path.endsWith("/not");
             if (!condition
-                    && String.valueOf(map.get("type")).matches("object|\\[object, null]")
+                    && String.valueOf(map.get("type")).matches("object|\\[object, .*")
                     && (map.get("additionalProperties") == null
                             || Boolean.TRUE.equals(map.get("additionalProperties")))) {
                 open.add(path);

@@ -220,7 +220,7 @@ class UmbrellaTest {
         HelmRun.Outcome refused = HelmRun.template(folder.resolve("umbrella"), "r".repeat(41), "web", Optional.empty());
 
         assertThat(refused.refusal())
-                .contains("release name and alias: \"rrr")
+                .contains("kafka: 1 problem(s)\n  release name and alias: \"rrr")
                 .contains("has 47 characters")
                 .contains("or set kafka.fullnameOverride.");
     }

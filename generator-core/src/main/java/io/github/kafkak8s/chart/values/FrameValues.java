@@ -28,7 +28,8 @@ final class FrameValues {
         Map<String, Object> object = Schemas.ordered("type", "object", "properties", fields);
         object.put("required", List.of("apiVersion", "kind", "metadata"));
         rows.at("extraObjects", "further objects")
-                .doc("Additional Kubernetes objects, such as a PodMonitor. The chart renders them unchanged.")
+                .doc(
+                        "Additional Kubernetes objects, such as a PodMonitor. The chart renders them unchanged, and does not evaluate templates in them.")
                 .schema(Schemas.listOf(object))
                 .inFrame(Type.TREES, List.of());
     }

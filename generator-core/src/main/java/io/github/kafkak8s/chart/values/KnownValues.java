@@ -1,11 +1,14 @@
 package io.github.kafkak8s.chart.values;
 
+import io.github.kafkak8s.chart.values.foreign.OtherCharts;
 import io.github.kafkak8s.chart.values.schema.Schemas;
+import io.github.kafkak8s.chart.values.schema.Spellings;
 import io.github.kafkak8s.layout.Layout;
 import io.github.kafkak8s.layout.Sha256;
 import io.github.kafkak8s.model.KafkaCluster;
 import io.github.kafkak8s.yaml.Yaml;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,8 +17,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * What templates know about the values of their chart, since Helm hides values.yaml from them: the defaults, and the names that
- * values had in older charts.
+ * What templates know about the values of their chart, since Helm hides values.yaml from them: the defaults, the types, the
+ * names that values had in older charts, and the keys of other charts.
  */
 public final class KnownValues {
     /** The file's name in the chart. */
@@ -29,6 +32,8 @@ public final class KnownValues {
     public static final long LEAST_SHUTDOWN = 30;
 
     private static final String GRACE = "terminationGracePeriodSeconds";
+
+    private static final String CLIENT_PEERS = "networkPolicy.clientPeers";
 
     private static final Map<String, String> OF_RESOURCES = Map.of(
             "cpu", "requests.cpu",
@@ -62,9 +67,20 @@ public final class KnownValues {
                 + Yaml.write(Schemas.ordered(
                         "defaults", defaults,
                         "described", AllPods.described(Layout.of(cluster)),
+                        "digest", digest(),
                         "mayBeEmpty", mayBeEmpty,
                         "openIfPublished", openIfPublished,
-                        "renamed", renamed()));
+                        "otherCharts", OtherCharts.known(cluster, ChartValues.paths(values)),
+                        "renamed", renamed(),
+                        "types", types()));
+    }
+
+    /** Of the values that have other spellings, also by their older names. */
+    private SortedMap<String, Object> types() {
+        SortedMap<String, Object> types = new TreeMap<>();
+        values.forEach(value -> Spellings.type(value.schema()).ifPresent(type -> types.put(value.path(), type)));
+        renamed().forEach((old, paths) -> types.computeIfAbsent(old, name -> types.get(paths.get(0))));
+        return types;
     }
 
     /** Tells charts with other values apart. */
@@ -81,17 +97,24 @@ public final class KnownValues {
                 Schemas.choice(ListenerValues.BOOTSTRAP_TYPES),
                 "Deprecated. Type of the bootstrap Service. Clients must still be able to resolve and reach the pod names."
                         + " For external clients, add a listener with access from outside to the description.");
+        if (!renamed().containsKey(CLIENT_PEERS)) {
+            String moved = "moved to listeners.NAME.peers, for each listener. Set this value to null";
+            ValuesSchema.put(root, CLIENT_PEERS, Schemas.ordered("enum", Arrays.asList(moved, null)), "Deprecated.");
+        }
         for (ChartValue value : values) {
             renamed().forEach((old, paths) -> {
                 if (paths.get(0).equals(value.path())) {
                     String doc = "Deprecated. This is the older name of " + String.join(", ", paths) + ".";
-                    ValuesSchema.put(root, old, value.schema(), doc);
+                    ValuesSchema.put(root, old, Spellings.allow(value.schema()), doc);
                 }
             });
             if (value.path().equals(GRACE)) {
                 Map<String, Object> schema = new LinkedHashMap<>(value.schema());
                 Object least = schema.put("minimum", 1);
-                ValuesSchema.put(root, GRACE, schema, value.doc() + " Values below " + least + " are deprecated.");
+                Map<String, Object> wider = Spellings.allow(schema);
+                // Bitnami's chart has an empty text for the default.
+                wider.put("pattern", wider.get("pattern") + "|^$");
+                ValuesSchema.put(root, GRACE, wider, value.doc() + " Values below " + least + " are deprecated.");
             }
         }
     }
@@ -106,7 +129,7 @@ public final class KnownValues {
                         .add(path);
             }
             if (path.equals("listeners.client.peers")) {
-                renamed.put("networkPolicy.clientPeers", List.of(path));
+                renamed.put(CLIENT_PEERS, List.of(path));
             }
             OF_RESOURCES.forEach((old, now) -> {
                 if (path.matches("((controller|zookeeper)[.])?resources[.]" + now)) {

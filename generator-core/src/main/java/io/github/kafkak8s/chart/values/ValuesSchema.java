@@ -1,9 +1,10 @@
 package io.github.kafkak8s.chart.values;
 
+import io.github.kafkak8s.chart.values.foreign.OtherCharts;
 import io.github.kafkak8s.chart.values.schema.Affinity;
 import io.github.kafkak8s.chart.values.schema.ConfigSchema;
-import io.github.kafkak8s.chart.values.schema.OtherNames;
 import io.github.kafkak8s.chart.values.schema.Schemas;
+import io.github.kafkak8s.chart.values.schema.Spellings;
 import io.github.kafkak8s.yaml.Json;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,11 +19,13 @@ public final class ValuesSchema {
         Map<String, Object> root = Schemas.closed(new LinkedHashMap<>());
         for (ChartValue value : values) {
             Object format = value.schema().get("description");
-            put(root, value.path(), value.schema(), value.doc() + (format == null ? "" : " Format: " + format + "."));
+            String doc = value.doc() + (format == null ? "" : " Format: " + format + ".");
+            put(root, value.path(), Spellings.allow(value.schema()), doc);
         }
         Map<String, Object> properties = Schemas.fields(root.get("properties"));
         // Other charts of an umbrella chart have values of their own there.
         Schemas.fields(properties.get("global")).remove("additionalProperties");
+        // Not as text: Helm ignores a condition that is no boolean, and installs the chart.
         properties.put(
                 "enabled",
                 Schemas.ordered(
@@ -40,9 +43,11 @@ public final class ValuesSchema {
                         "additionalProperties", Schemas.FLAG,
                         "description", "Set by kafka-k8s. Do not change it."));
         new KnownValues(values).accept(root);
-        OtherNames.refuse(root);
+        OtherCharts.admit(root);
+        Schemas.allow("^x-", Schemas.ordered("description", "A place for YAML anchors. The chart ignores it."), root);
         Map<String, Object> definitions = ConfigSchema.definitions();
         definitions.putAll(Affinity.definitions());
+        definitions.put("affinity", Spellings.orEmptyList(Schemas.fields(definitions.get("affinity"))));
         definitions.replaceAll((name, definition) -> withReasons(Schemas.fields(definition)));
         Map<String, Object> schema = Schemas.ordered("$schema", "http://json-schema.org/draft-07/schema#");
         schema.putAll(root);

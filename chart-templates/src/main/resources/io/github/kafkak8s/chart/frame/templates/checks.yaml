@@ -4,10 +4,12 @@
 {{- if ne (include "[= prefix =].digest" .) "[= digest =]" }}
 {{- fail "1 problem(s)\n  chart [= name =]: the umbrella chart contains a different chart with the same name, and Helm would mix up their templates. Rename one of the two descriptions. To keep the name of a running cluster, set fullnameOverride." }}
 {{- end }}
-{{- $problems := include "[= prefix =].problems" . | splitList "\n" | compact }}
-{{- if .Release.IsUpgrade }}
+{{- $problems := include "[= prefix =].problems" . | splitList "\n" | compact | concat .foreignProblems }}
+{{- /* Defaults stand in for refused keys of other charts: a comparison would report changes that nobody asked for. */}}
+{{- if and .Release.IsUpgrade (not .foreignProblems) }}
 {{- $problems = include "[= prefix =].upgrade" . | fromJsonArray | concat $problems }}
 {{- end }}
 {{- with $problems }}
-{{- fail (printf "%d problem(s)\n  %s." (len .) (join ".\n  " .)) }}
+{{- $subchart := ternary "" (include "[= prefix =].valuesPath" $ | trimSuffix "." | printf "%s: ") $.Chart.IsRoot }}
+{{- fail (printf "%s%d problem(s)\n  %s." $subchart (len .) (join ".\n  " .)) }}
 {{- end }}

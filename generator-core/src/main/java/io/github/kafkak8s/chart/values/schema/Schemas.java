@@ -102,6 +102,13 @@ public final class Schemas {
         return nullable;
     }
 
+    /** A copy that allows one more type. */
+    public static Map<String, Object> orType(String type, Map<String, Object> schema) {
+        Map<String, Object> wider = new LinkedHashMap<>(schema);
+        wider.computeIfPresent("type", (key, types) -> and(types, type));
+        return wider;
+    }
+
     private static List<Object> and(Object oneOrSeveral, Object more) {
         List<Object> all = new ArrayList<>(oneOrSeveral instanceof List<?> several ? several : List.of(oneOrSeveral));
         if (!all.contains(more)) {
@@ -228,6 +235,12 @@ public final class Schemas {
         patterns.putAll(fields(texts.get("patternProperties")));
         texts.put("patternProperties", patterns);
         return texts;
+    }
+
+    /** Lets an object have further keys, which editors do not offer. */
+    public static void allow(String keys, Map<String, Object> schema, Map<String, Object> object) {
+        fields(object.computeIfAbsent("patternProperties", key -> new LinkedHashMap<>()))
+                .put(keys, schema);
     }
 
     /** An object with these fields and no other. */

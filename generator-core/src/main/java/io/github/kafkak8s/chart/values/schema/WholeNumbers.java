@@ -29,6 +29,24 @@ final class WholeNumbers {
         return SHARED.containsKey(range) ? Schemas.reference(SHARED.get(range)) : inFull(range);
     }
 
+    /** The schema of an integer, with a range or a list of numbers, that allows quotes. */
+    static Map<String, Object> orText(Map<String, Object> integer) {
+        if (integer.get("enum") instanceof List<?> numbers) {
+            List<Object> both = new ArrayList<>(numbers);
+            numbers.forEach(number -> both.add(number.toString()));
+            return Schemas.ordered("enum", both);
+        }
+        long least = ((Number) integer.get("minimum")).longValue();
+        long most = ((Number) integer.get("maximum")).longValue();
+        Map<String, Object> schema = Schemas.orType("string", integer);
+        // With a zero in front, YAML reads a number as octal: no text has one, so that quotes never change the meaning.
+        String digits =
+                pattern(BigInteger.valueOf(least), BigInteger.valueOf(most)).replace("0*", "");
+        schema.put("pattern", "^(" + digits + ")$");
+        schema.put("description", "a whole number from " + least + " to " + most);
+        return schema;
+    }
+
     private static Map<Range, String> shared() {
         Map<Range, String> shared = new LinkedHashMap<>();
         for (long most : List.of((long) Integer.MAX_VALUE, Long.MAX_VALUE)) {

@@ -50,6 +50,8 @@ public final class Topics {
         fields.put(DELETED, Schemas.FLAG);
         Map<String, Object> topic = Schemas.closed(fields, "name");
         topic.put("dependencies", Schemas.ordered(DISK_SHARE, List.of(PARTITIONS)));
+        // As Strimzi's KafkaTopic has it.
+        Schemas.allow("^replicas$", Schemas.never("renamed to " + REPLICATION_FACTOR), topic);
         return Schemas.listOf(topic);
     }
 
