@@ -11,7 +11,12 @@ import io.github.kafkak8s.changes.catalogue.Fate;
 import io.github.kafkak8s.changes.finding.Refusal;
 import io.github.kafkak8s.changes.running.RenderedObjects;
 import io.github.kafkak8s.changes.running.RunningCluster;
+import io.github.kafkak8s.chart.frame.ChartFrame;
+import io.github.kafkak8s.chart.frame.FrameUpgrades;
+import io.github.kafkak8s.chart.frame.HelmFacts;
+import io.github.kafkak8s.chart.values.ChartValues;
 import io.github.kafkak8s.chart.values.trees.Trees;
+import io.github.kafkak8s.layout.Layout;
 import io.github.kafkak8s.model.Brokers;
 import io.github.kafkak8s.model.Coordination;
 import io.github.kafkak8s.model.KRaft;
@@ -46,7 +51,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * {@code helm upgrade} refuses what {@code generate} refuses, and nothing else. Charts render the objects of the manifests, as
- * {@link ParityTest} proves, so the guard of one chart can judge those of all descriptions.
+ * {@link ParityTest} proves, so one chart can judge those of all descriptions, if it gets the guard that their chart has.
  */
 class GuardCatalogueTest {
     private static final String CHART = "kraft-production";
@@ -291,6 +296,31 @@ class GuardCatalogueTest {
     }
 
     private Map<String, Set<String>> refusedByHelm(List<Change> changes) throws IOException {
+        Map<FrameUpgrades, List<Change>> byGuard = new LinkedHashMap<>();
+        for (Change change : changes) {
+            Layout layout = Layout.of(change.after());
+            byGuard.computeIfAbsent(
+                            FrameUpgrades.of(layout, new HelmFacts(layout, List.of(), "$")), guard -> new ArrayList<>())
+                    .add(change);
+        }
+        Map<String, Set<String>> refused = new TreeMap<>();
+        for (List<Change> alike : byGuard.values()) {
+            refused.putAll(refusedByHelm(guard(alike.get(0).after()), alike));
+        }
+        return refused;
+    }
+
+    /** A guard lacks the comparisons that its description cannot need. */
+    private static Map<String, String> guard(KafkaCluster cluster) {
+        KafkaCluster named = cluster.name("payments");
+        Map<String, String> files =
+                new ChartFrame(named, ChartFolder.INFO, ChartValues.all(named), new TreeMap<>()).files();
+        files.keySet().removeIf(name -> !name.matches("templates/_(changes|clients|older-releases)[.]tpl"));
+        return files;
+    }
+
+    private Map<String, Set<String>> refusedByHelm(Map<String, String> guard, List<Change> changes)
+            throws IOException {
         Map<String, Object> objects = new TreeMap<>();
         for (Change change : changes) {
             objects.put(
@@ -300,7 +330,9 @@ class GuardCatalogueTest {
                             "after", Upgrade.byName(objects(released(change)))));
         }
         Map<String, String> files = new TreeMap<>(ChartFolder.files(CHART));
+        files.putAll(guard);
         files.remove("values.schema.json");
+        files.remove("templates/checks.yaml");
         files.put("templates/result.yaml", JUDGE);
         HelmRun.Outcome outcome =
                 ChartFolder.of(files, folder).render("shop", "kafka", Yaml.write(Map.of("changes", objects)));

@@ -59,6 +59,7 @@ final class FrameContext {
         context.put("countIsValue", facts.isValue("replicaCount"));
         new FrameStorage(layout, values, facts).putTo(context);
         new FrameSettings(layout).putTo(context);
+        context.put("guard", FrameUpgrades.of(layout, facts));
         names(context);
         pods(context);
         values(context);

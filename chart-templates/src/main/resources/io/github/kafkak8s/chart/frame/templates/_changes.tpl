@@ -9,14 +9,17 @@ after by name, each with the files of its pods, their static volumes, NetworkPol
 {{- $values := include "[= prefix =].valuesPath" .root }}
 {{- $quorum := include "[= prefix =].quorum" .before | fromJson }}
 {{- $next := include "[= prefix =].quorum" .after | fromJson }}
+[% if guard.externalZooKeeper() %]
 {{- $known := false }}
 {{- range $member, $address := $next.members }}
 {{- $known = or $known (hasKey $quorum.members $member) }}
 {{- end }}
+[% endif %]
 {{- $from := include "[= prefix =].phase" .before }}
 {{- $to := include "[= prefix =].phase" .after }}
 {{- $step := print $from $to }}
 {{- $moves := and $from $to (ne $from $to) (not (has $step (list "04" "40"))) }}
+[% if guard.phases() %]
 {{- if $moves }}
 {{- if has $step (list "23" "34" "20") }}
 {{- $harms = append $harms (list "coordination" $release.Name "this upgrade starts the next phase of the migration from ZooKeeper to KRaft, or reverts the migration. First complete the steps that \"mvn kafka-k8s:plan\" lists, or brokers may start without their data") }}
@@ -24,12 +27,15 @@ after by name, each with the files of its pods, their static volumes, NetworkPol
 {{- $harms = append $harms (list "coordination" $release.Name "this upgrade skips a phase of the migration between ZooKeeper and KRaft, so brokers would start without their data. Apply one phase at a time") }}
 {{- end }}
 {{- end }}
+[% endif %]
 {{- if and $quorum.kind (ne $quorum.kind $next.kind) }}
 {{- if not $moves }}
 {{- $harms = append $harms (list "coordination" $release.Name (printf "would change from %s to %s. The cluster would start without your topics. To move from ZooKeeper to KRaft, describe a migration. For any other change, install a second release and copy the topics" $quorum.kind $next.kind)) }}
 {{- end }}
+[% if guard.externalZooKeeper() %]
 {{- else if and $quorum.kind (not $quorum.set) (not $known) }}
 {{- $harms = append $harms (list "coordination" $release.Name (printf "ZooKeeper would change from %s to %s. Unless both addresses lead to the same ensemble, Kafka would no longer find your topics" (keys $quorum.members | sortAlpha | join ",") (keys $next.members | sortAlpha | join ","))) }}
+[% endif %]
 {{- else if and $quorum.set (eq $quorum.set $next.set) (ne (toJson $quorum.members) (toJson $next.members)) }}
 {{- $harms = append $harms (include "[= prefix =].voters" (list $quorum $next) | fromJsonArray) }}
 {{- end }}
@@ -40,7 +46,7 @@ after by name, each with the files of its pods, their static volumes, NetworkPol
 {{- $new := include "[= prefix =].facts" $rendered | fromJson }}
 {{- $both := min $old.replicas $new.replicas | int }}
 {{- range list
-[% for fact in comparedFacts %]
+[% for fact in comparedFacts if guard.deletesClaims() or fact.unused() != "Delete" %]
   (list "[= fact.key() =]" "[= fact.harm() =]" $[% if fact.isOfCluster() %]release.Name[% else %]name[% endif %] "[= fact.words() =]" "[= fact.unused() =]" "[= fact.effect().replaceFirst("[.]$", "") =]")
 [% endfor %]
 }}
@@ -109,6 +115,7 @@ after by name, each with the files of its pods, their static volumes, NetworkPol
 {{- $unseen = append $unseen . }}
 {{- end }}
 {{- end }}
+[% if guard.staticVolumes() %]
 {{- $moved := list }}
 {{- range $volume, $after := $rendered.volumes }}
 {{- with get ($running.volumes | default dict) $volume }}
@@ -122,6 +129,7 @@ after by name, each with the files of its pods, their static volumes, NetworkPol
 {{- end }}
 {{- end }}
 {{- end }}
+[% endif %]
 {{- if $unseen }}
 {{- $harms = append $harms (list "storage" $name (printf "the new pods would not find the existing data in %s" (join " and in " $unseen))) }}
 {{- else if and $old.metadata $new.metadata (ne $old.metadata $new.metadata) }}
@@ -131,11 +139,13 @@ after by name, each with the files of its pods, their static volumes, NetworkPol
 {{- $harms = append $harms (list "storage" $name (printf "the metadata log would move from %s to %s. Controllers would start with an empty log. After a majority has restarted, Kafka would no longer find your topics" $old.metadata $new.metadata)) }}
 {{- end }}
 {{- end }}
+[% if guard.staticVolumes() %]
 {{- with $moved }}
 {{- $volume := first . }}
 {{- $claim := $volume.spec.claimRef.name }}
 {{- $refused = append $refused (printf "%s: Kubernetes does not update the directory of a volume. Keep the directory, or change one volume per upgrade. Before each upgrade, delete the volume and its claim, so that the pod starts with an empty volume: \"kubectl delete pv %s --wait=false && kubectl delete pvc %s -n %s --wait=false && kubectl delete pod %s%s -n %s\"" $name $volume.metadata.name $claim $release.Namespace $name (regexFind "-[0-9]+$" $claim) $release.Namespace) }}
 {{- end }}
+[% endif %]
 {{- if and $old.version $new.version (semverCompare (printf "<%s.0" $old.version) (print $new.version ".0")) }}
 {{- $harms = append $harms (list "older-kafka" $release.Name (printf "would downgrade from Kafka %s to %s. An older Kafka does not start if the metadata version is newer than it supports" $old.version $new.version)) }}
 {{- end }}
@@ -362,8 +372,10 @@ themselves. Argument: StatefulSets by name, each with the files of its pods.
   "offers" (get $settings "offers" | splitList ";" | compact)
   "uses" (get $settings "uses" | splitList ";" | compact)
   "replicas" .set.spec.replicas
+[% if guard.deletesClaims() %]
   "claims-when-scaled" (dig "persistentVolumeClaimRetentionPolicy" "whenScaled" "Retain" .set.spec)
   "claims-when-deleted" (dig "persistentVolumeClaimRetentionPolicy" "whenDeleted" "Retain" .set.spec)
+[% endif %]
   "broker" $isBroker
   "controller" (contains "controller" $roles)
   "voters" (get $settings "controller.quorum.voters")
@@ -397,6 +409,7 @@ themselves. Argument: StatefulSets by name, each with the files of its pods.
 {{- end }}
 {{- printf "%s on %s" (clean (print "/" (default "" $mount.subPath) "/" (trimPrefix $mount.mountPath $path))) (get $volumes $mount.name | default "the container") }}
 {{- end }}
+[% if guard.staticVolumes() %]
 
 {{- /* The directory of a static volume, and its node. */}}
 {{- define "[= prefix =].directory" -}}
@@ -407,6 +420,7 @@ themselves. Argument: StatefulSets by name, each with the files of its pods.
 {{- end }}
 {{- end }}
 {{- end }}
+[% endif %]
 
 {{- /* Labels as kubectl takes them, with blanks between them. */}}
 {{- define "[= prefix =].pairs" -}}

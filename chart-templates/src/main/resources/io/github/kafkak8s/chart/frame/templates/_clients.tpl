@@ -31,9 +31,11 @@ of values; the older names of values in use.
 {{- /* Both names at once, with different peers, would be refused. */}}
 {{- $name := printf "listeners.%s.peers" $next }}
 {{- $keep := printf "--set-json '%s%s=%s'" $.values (get $.olderNames $name | default $name) (toJson $peers) }}
+[% if guard.ensemble() %]
 {{- if contains "ZOOKEEPER" $port }}
 {{- $keep = printf "--set %snetworkPolicy.enabled=false" $.values }}
 {{- end }}
+[% endif %]
 {{- $says = append $says (printf "listener %s would immediately be closed to clients %s. To keep their access, add %s" $listener (join ", and to clients " $lost.words) $keep) }}
 {{- end }}
 {{- $gone := $addresses }}
@@ -99,11 +101,13 @@ the users of an installation that was taken over. Argument: the StatefulSet and 
 {{- if gt (len $ports) 1 }}
 {{- $ports = omit $ports (get $settings "inter.broker.listener.name" | lower) }}
 {{- end }}
+[% if guard.ensemble() %]
 {{- if $settings.dataDir }}
 {{- range (first .set.spec.template.spec.containers).ports }}
 {{- if hasPrefix "client" .name }}{{ $_ := set $ports .name (printf "%d ZOOKEEPER" (int .containerPort)) }}{{ end }}
 {{- end }}
 {{- end }}
+[% endif %]
 {{- $outside := dict }}
 {{- range regexFind "advertised[.]listeners=[^\"]*" (get (.files | default dict) "start.sh") | trimPrefix "advertised.listeners=" | splitList "," }}
 {{- if not (contains "://$host:" .) }}

@@ -153,7 +153,9 @@ Argument: the root.
 {{- define "[= prefix =].rendered" -}}
 {{- $sets := dict }}
 {{- $files := dict }}
+[% if guard.staticVolumes() %]
 {{- $volumes := dict }}
+[% endif %]
 {{- $policies := dict }}
 {{- $services := dict }}
 {{- range $template := list[% for template in comparedTemplates %] "[= template =]"[% endfor %] }}
@@ -161,8 +163,10 @@ Argument: the root.
 {{- with fromYaml . }}
 {{- if eq .kind "StatefulSet" }}
 {{- $_ := set $sets .metadata.name . }}
+[% if guard.staticVolumes() %]
 {{- else if eq .kind "PersistentVolume" }}
 {{- $_ := set $volumes .metadata.name . }}
+[% endif %]
 {{- else if eq .kind "NetworkPolicy" }}
 {{- $_ := set $policies .metadata.name . }}
 {{- else if eq .kind "ConfigMap" }}
@@ -175,15 +179,17 @@ Argument: the root.
 {{- end }}
 {{- $all := dict }}
 {{- range $name, $set := $sets }}
+[% if guard.staticVolumes() %]
 {{- $own := dict }}
 {{- range $volume, $object := $volumes }}
 {{- if eq (get .metadata.labels "app.kubernetes.io/component") (get $set.metadata.labels "app.kubernetes.io/component") }}
 {{- $_ := set $own $volume . }}
 {{- end }}
 {{- end }}
+[% endif %]
 {{- /* All brokers have the same Services. */}}
 {{- $entrances := ternary $services dict (eq "broker" (get $set.metadata.labels "app.kubernetes.io/component")) }}
-{{- $_ := set $all $name (dict "set" $set "files" (get $files (include "[= prefix =].configMap" $set)) "volumes" $own "policy" (get $policies $name) "services" $entrances) }}
+{{- $_ := set $all $name (dict "set" $set "files" (get $files (include "[= prefix =].configMap" $set))[% if guard.staticVolumes() %] "volumes" $own[% endif %] "policy" (get $policies $name) "services" $entrances) }}
 {{- end }}
 {{- toJson $all }}
 {{- end }}
@@ -202,12 +208,14 @@ root, the rendered one with what belongs to it: whoever may not create volumes o
 {{- $set = include "[= prefix =].left" (dict "set" $set "rendered" $rendered "pods" $pods "claims" $claims) | fromJson }}
 {{- end }}
 {{- if $set }}
+[% if guard.staticVolumes() %]
 {{- $volumes := dict }}
 {{- range $name, $volume := (last .).volumes }}
 {{- with lookup "v1" "PersistentVolume" "" $name }}
 {{- $_ := set $volumes $name . }}
 {{- end }}
 {{- end }}
+[% endif %]
 {{- $policy := dict }}
 {{- if (last .).policy }}
 {{- $policy = lookup "networking.k8s.io/v1" "NetworkPolicy" $namespace $rendered.metadata.name }}
@@ -222,7 +230,7 @@ root, the rendered one with what belongs to it: whoever may not create volumes o
 {{- end }}
 {{- end }}
 {{- end }}
-{{- dict "set" $set "policy" $policy "services" $services "files" (lookup "v1" "ConfigMap" $namespace (include "[= prefix =].configMap" $set | default "-")).data "volumes" $volumes | toJson }}
+{{- dict "set" $set "policy" $policy "services" $services "files" (lookup "v1" "ConfigMap" $namespace (include "[= prefix =].configMap" $set | default "-")).data[% if guard.staticVolumes() %] "volumes" $volumes[% endif %] | toJson }}
 {{- else }}
 {{- dict | toJson }}
 {{- end }}
