@@ -5,12 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.EnvVar;
+import io.fabric8.kubernetes.api.model.FieldsV1;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.ManagedFieldsEntry;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.api.model.Toleration;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetSpec;
 import io.github.kafkak8s.chart.values.ChartValue;
@@ -28,6 +31,7 @@ import io.github.kafkak8s.model.storage.ClaimRetention.Policy;
 import io.github.kafkak8s.model.storage.Storage;
 import io.github.kafkak8s.model.unit.Size;
 import io.github.kafkak8s.resources.ClusterResources;
+import io.github.kafkak8s.yaml.Yaml;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -110,6 +114,39 @@ class UpgradeGuardTest {
                 .isEmpty();
         assertThat(to(PAYMENTS, Map.of("resources.requests.cpu", "0.6")).restarts(running))
                 .isEqualTo("payments-broker");
+    }
+
+    /** The fields are as the API server records them. Helm leaves those of other managers alone. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            env            | {f:spec: {f:containers: {'k:{"name":"kafka"}': {f:env: {'k:{"name":"A"}': {}}}}}}
+            podLabels      | {f:metadata: {f:labels: {.: {}, f:team: {}}}}
+            tolerations    | {f:spec: {f:tolerations: {}}}
+            topologySpread | {f:spec: {f:topologySpreadConstraints: {}}}
+            """)
+    void removingWhatHelmHasAddedRestartsPods(String value, String fields) throws IOException {
+        List<HasMetadata> running = installed();
+        PodTemplateSpec pod = spec(running, "payments-broker").getTemplate();
+        switch (value) {
+            case "env" -> pod.getSpec().getContainers().get(0).getEnv().add(new EnvVar("A", "1", null));
+            case "podLabels" -> pod.getMetadata().getLabels().put("team", "a");
+            case "tolerations" -> pod.getSpec().getTolerations().add(new Toleration(null, "a", "Exists", null, null));
+            default -> {}
+        }
+        Upgrade upgrade = to(PAYMENTS, value.equals("topologySpread") ? Map.of(value, false) : Map.of());
+        ManagedFieldsEntry managed = new ManagedFieldsEntry();
+        managed.setFieldsV1(new FieldsV1());
+        managed.getFieldsV1()
+                .setAdditionalProperty(
+                        "f:spec", Map.of("f:template", Yaml.readAll(fields).get(0)));
+        running.forEach(object -> object.getMetadata()
+                .setManagedFields(
+                        object.getMetadata().getName().equals("payments-broker") ? List.of(managed) : List.of()));
+
+        managed.setManager("helm");
+        assertThat(upgrade.restarts(running)).isEqualTo("payments-broker");
+        managed.setManager("kubectl-edit");
+        assertThat(upgrade.restarts(running)).isEmpty();
     }
 
     /** Values of an upgrade stay for the next one. */
@@ -549,7 +586,7 @@ class UpgradeGuardTest {
     }
 
     /** As the StatefulSet controller makes it. */
-    private static HasMetadata pod(List<HasMetadata> running, String name, int ordinal) {
+    static HasMetadata pod(List<HasMetadata> running, String name, int ordinal) {
         StatefulSetSpec set = spec(running, name);
         PodBuilder pod = new PodBuilder()
                 .withNewMetadata()

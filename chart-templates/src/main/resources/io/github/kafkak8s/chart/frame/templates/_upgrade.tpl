@@ -87,12 +87,46 @@ keeps what other tools add. Argument: the StatefulSets before and after by name.
 {{- $running := .set.spec.template }}
 {{- $added := include "[= prefix =].differs" (list "" $after $running) }}
 {{- $removed := include "[= prefix =].differs" (list "" (pick (first $running.spec.containers) "lifecycle" "resources") (first $after.spec.containers)) }}
+{{- range .set.metadata.managedFields }}
+{{- if hasPrefix "helm" .manager }}
+{{- $removed = include "[= prefix =].dropped" (list (dig "fieldsV1" "f:spec" "f:template" dict .) $running $after) | print $removed }}
+{{- end }}
+{{- end }}
 {{- if or $added $removed }}
 {{- $names = append $names $name }}
 {{- end }}
 {{- end }}
 {{- end }}
 {{- join ", " $names }}
+{{- end }}
+
+{{- /*
+Some text if an upgrade removes something that Helm has put into a pod template; else nothing. Argument: the fields that Helm manages, as
+Kubernetes records them; the running pod template; the rendered one.
+*/}}
+{{- define "[= prefix =].dropped" -}}
+{{- $managed := first . }}
+{{- $running := index . 1 }}
+{{- $after := last . }}
+{{- range $part := list "annotations" "labels" }}
+{{- range $key, $any := omit (dig "f:metadata" (print "f:" $part) dict $managed) "." }}
+{{- if not (hasKey (get $after.metadata $part) (trimPrefix "f:" $key)) }}x{{ end }}
+{{- end }}
+{{- end }}
+{{- range list "affinity" "imagePullSecrets" "nodeSelector" "priorityClassName" "securityContext" "tolerations" "topologySpreadConstraints" }}
+{{- if hasKey (dig "f:spec" dict $managed) (print "f:" .) }}
+{{- include "[= prefix =].differs" (list "" (get $running.spec .) (get $after.spec .)) }}
+{{- end }}
+{{- end }}
+{{- $container := first $running.spec.containers }}
+{{- $fields := dig "f:spec" "f:containers" (printf "k:{\"name\":%q}" $container.name) dict $managed }}
+{{- $own := pick $container (ternary "envFrom" "" (hasKey $fields "f:envFrom")) }}
+{{- range $container.env }}
+{{- if hasKey (dig "f:env" dict $fields) (printf "k:{\"name\":%q}" .name) }}
+{{- $_ := pick . "name" | append ($own.env | default list) | set $own "env" }}
+{{- end }}
+{{- end }}
+{{- include "[= prefix =].differs" (list "" $own (first $after.spec.containers)) }}
 {{- end }}
 
 {{- /* Some text if a tree has anything that another one lacks; else nothing. Argument: the path of both, the tree, the other one. */}}
