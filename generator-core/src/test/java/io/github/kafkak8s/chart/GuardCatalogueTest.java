@@ -319,8 +319,7 @@ class GuardCatalogueTest {
         return files;
     }
 
-    private Map<String, Set<String>> refusedByHelm(Map<String, String> guard, List<Change> changes)
-            throws IOException {
+    private Map<String, Set<String>> refusedByHelm(Map<String, String> guard, List<Change> changes) throws IOException {
         Map<String, Object> objects = new TreeMap<>();
         for (Change change : changes) {
             objects.put(

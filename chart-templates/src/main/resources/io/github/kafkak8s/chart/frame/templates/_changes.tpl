@@ -7,6 +7,10 @@ after by name, each with the files of its pods, their static volumes, NetworkPol
 {{- $refused := list }}
 {{- $release := .root.Release }}
 {{- $values := include "[= prefix =].valuesPath" .root }}
+[% if guard.switches() %]
+{{- $anew := "To change it, install a second release and copy the topics" }}
+{{- $stop := "" }}
+[% endif %]
 {{- $quorum := include "[= prefix =].quorum" .before | fromJson }}
 {{- $next := include "[= prefix =].quorum" .after | fromJson }}
 [% if guard.externalZooKeeper() %]
@@ -30,14 +34,20 @@ after by name, each with the files of its pods, their static volumes, NetworkPol
 [% endif %]
 {{- if and $quorum.kind (ne $quorum.kind $next.kind) }}
 {{- if not $moves }}
-{{- $harms = append $harms (list "coordination" $release.Name (printf "would change from %s to %s. The cluster would start without your topics. To move from ZooKeeper to KRaft, describe a migration. For any other change, install a second release and copy the topics" $quorum.kind $next.kind)) }}
+{{- $instead := "To move from ZooKeeper to KRaft, describe a migration. For any other change, install a second release and copy the topics" }}
+[% if facts.isValue("controller.enabled") %]
+{{- if not (contains "ZooKeeper" $quorum.kind) }}
+{{- $instead = printf "Keep %scontroller.enabled at %t. %s" $values (ne $quorum.kind "combined mode") $anew }}
+{{- end }}
+[% endif %]
+{{- $harms = append $harms (list "coordination" $release.Name (printf "would change from %s to %s. The cluster would start without your topics. %s" $quorum.kind $next.kind $instead)) }}
 {{- end }}
 [% if guard.externalZooKeeper() %]
 {{- else if and $quorum.kind (not $quorum.set) (not $known) }}
 {{- $harms = append $harms (list "coordination" $release.Name (printf "ZooKeeper would change from %s to %s. Unless both addresses lead to the same ensemble, Kafka would no longer find your topics" (keys $quorum.members | sortAlpha | join ",") (keys $next.members | sortAlpha | join ","))) }}
 [% endif %]
 {{- else if and $quorum.set (eq $quorum.set $next.set) (ne (toJson $quorum.members) (toJson $next.members)) }}
-{{- $harms = append $harms (include "[= prefix =].voters" (list $quorum $next) | fromJsonArray) }}
+{{- $harms = append $harms (include "[= prefix =].voters" (list $quorum $values $next) | fromJsonArray) }}
 {{- end }}
 {{- range $name, $running := .before }}
 {{- $rendered := get $.after $name }}
@@ -65,7 +75,7 @@ after by name, each with the files of its pods, their static volumes, NetworkPol
 {{- if and $old.early (ne $old.voters $new.voters) }}
 {{- $voters := include "[= prefix =].quorum" (dict $name $running) | fromJson }}
 {{- $others := include "[= prefix =].quorum" (dict $name $rendered) | fromJson }}
-{{- $harms = append $harms (include "[= prefix =].voters" (list $voters $others) | fromJsonArray) }}
+{{- $harms = append $harms (include "[= prefix =].voters" (list $voters $values $others) | fromJsonArray) }}
 {{- end }}
 {{- $harms = include "[= prefix =].clients" (dict "before" $running "after" $rendered "name" $name "namespace" $release.Namespace "values" $values "olderNames" $.root.olderNames) | fromJsonArray | concat $harms }}
 {{- $lacks := list }}
@@ -75,6 +85,9 @@ after by name, each with the files of its pods, their static volumes, NetworkPol
 {{- $needs = include "[= prefix =].missing" (list $new.uses $old.offers) | fromJsonArray }}
 {{- end }}
 {{- if or $lacks $needs }}
+[% if facts.isValue("tls.enabled") %]
+{{- $stop = include "[= prefix =].otherTls" (list $old.uses $new.uses $lacks $needs $release.Name $values) }}
+[% else %]
 {{- $advice := "Follow the steps of TlsStep in the description, one upgrade at a time" }}
 {{- if contains "Certificates of" (join " " $needs) }}
 {{- $advice = "This is safe only if the same CA signs the old and the new certificates" }}
@@ -82,6 +95,7 @@ after by name, each with the files of its pods, their static volumes, NetworkPol
 {{- $advice = "Keep inherited(…) in the description until the cluster uses TLS" }}
 {{- end }}
 {{- $harms = append $harms (list "encryption" $release.Name (printf "connections between pods would change from %s to %s. Old and new pods could not connect to each other, so brokers would stop accepting records. %s" (join ", " $lacks) (join ", " $needs) $advice)) }}
+[% endif %]
 {{- end }}
 {{- if and $old.broker (lt (int $new.replicas) (int $old.replicas)) }}
 {{- $instead := "First move the replicas to the remaining brokers" }}
@@ -99,6 +113,11 @@ after by name, each with the files of its pods, their static volumes, NetworkPol
 {{- $instead = printf "Keep at least %d brokers, because the replication factor is %d. To use fewer brokers, first reduce the replication factor of all topics with kafka-reassign-partitions.sh" $factor $factor }}
 {{- end }}
 {{- end }}
+[% if facts.isValue("controller.enabled") %]
+{{- if or $old.controller $new.controller }}
+{{- $instead = printf "Keep %sreplicaCount at %d" $values (int $old.replicas) }}
+{{- end }}
+[% endif %]
 {{- $stayed := dig "ids" list ($.emptied | default dict) | len | sub $old.replicas }}
 {{- if and $.root.Values.leavingBrokers (gt $stayed (sub $new.replicas $.root.Values.leavingBrokers)) }}
 {{- $refused = append $refused (printf "%s: after this scale-down, %sleavingBrokers=%d would move the replicas off even more brokers. Set it to 0" $name $values (int64 $.root.Values.leavingBrokers)) }}
@@ -131,7 +150,14 @@ after by name, each with the files of its pods, their static volumes, NetworkPol
 {{- end }}
 [% endif %]
 {{- if $unseen }}
-{{- $harms = append $harms (list "storage" $name (printf "the new pods would not find the existing data in %s" (join " and in " $unseen))) }}
+{{- $says := print "the new pods would not find the existing data in " (join " and in " $unseen) }}
+[% if facts.isValue("storage.persistent") %]
+{{- $hasClaims := contains " on claim " (first $unseen) }}
+{{- if eq $hasClaims (empty $rendered.set.spec.volumeClaimTemplates) }}
+{{- $says = printf "%s. Keep %sstorage.persistent at %t. %s" $says $values $hasClaims $anew }}
+{{- end }}
+[% endif %]
+{{- $harms = append $harms (list "storage" $name $says) }}
 {{- else if and $old.metadata $new.metadata (ne $old.metadata $new.metadata) }}
 {{- if has $old.metadata $new.data }}
 {{- $harms = append $harms (list "storage" $name (printf "the metadata log would move from %s to %s. Kafka would find the old log next to the records, and would not start" $old.metadata $new.metadata)) }}
@@ -166,6 +192,10 @@ after by name, each with the files of its pods, their static volumes, NetworkPol
 {{- $field = printf "%s from %s to %s" $field (first $sizes) (last $sizes) }}
 {{- else if hasPrefix "the StorageClass" $field }}
 {{- $afterwards = append $afterwards ". Only new volume claims use the new StorageClass" }}
+[% if guard.switches() %]
+{{- $class := get $before $field | trimPrefix "null" | default "\"\"" }}
+{{- $afterwards = append $afterwards (printf ". Or keep %s%sstorage.className at %s" $values (ternary "" "controller." $old.broker) $class) }}
+[% endif %]
 {{- else if eq "the service name" $field }}
 {{- $afterwards = append $afterwards (printf ". The old Service must exist until all pods have restarted. To keep it, first run \"kubectl annotate service -n %s %s helm.sh/resource-policy=keep\"" $release.Namespace (get $before $field)) }}
 {{- else if and (eq "the list of claim templates" $field) (gt (len (splitList "," $value)) (len (splitList "," (get $before $field)))) }}
@@ -215,7 +245,21 @@ after by name, each with the files of its pods, their static volumes, NetworkPol
 {{- $problems = append $problems (printf "%s: %s. To make this change anyway, add %s to %sacceptedChanges" (index . 1) (index . 2) $token $values) }}
 {{- end }}
 {{- end }}
-{{- concat $problems $refused | uniq | toJson }}
+{{- $problems = concat $problems $refused | uniq }}
+[% if facts.isValue("tls.enabled") %]
+{{- if and $stop (not (has (print "encryption:" $release.Name) ($.root.Values.acceptedChanges | default list))) }}
+{{- /* Last, because nobody should stop the pods while the upgrade is refused for another reason. */}}
+{{- $problems = append $problems (include "[= prefix =].fullStop" (list . $stop $harms)) }}
+{{- end }}
+[% endif %]
+[% if guard.switches() %]
+{{- with include "[= prefix =].forgotten" (list . $problems) }}
+{{- /* For checks.yaml, which puts this question before the problems of values too. */}}
+{{- $_ := set $.root "forgottenValues" (list .) }}
+{{- $problems = concat (list .) $problems }}
+{{- end }}
+[% endif %]
+{{- toJson $problems }}
 {{- end }}
 
 {{- /*
@@ -275,16 +319,28 @@ files of its pods.
 {{- end }}
 {{- end }}
 
-{{- /* The harm of other members of a quorum, as a JSON array. Argument: the quorum before and after. */}}
+{{- /* The harm of other members of a quorum, as a JSON array. Argument: the quorum before; what comes before the names of values; the quorum after. */}}
 {{- define "[= prefix =].voters" -}}
 {{- $old := first . }}
 {{- $new := last . }}
 {{- $from := keys $old.members | sortAlpha }}
 {{- $to := keys $new.members | sortAlpha }}
+{{- $instead := "" }}
+[% if facts.isValue("controller.enabled") %]
+{{- $domain := regexFind "[.]svc[.].*" (get $old.members (first $from)) }}
+{{- if ne (len $from) (len $to) }}
+{{- $instead = printf ". Keep %scontroller.replicaCount at %d. To change it, install a second release and copy the topics" (index . 1) (len $from) }}
+{{- if eq $old.kind "combined mode" }}
+{{- $instead = printf ". Keep %sreplicaCount at %d. Only a release that was installed with %scontroller.enabled=true can change its number of brokers" (index . 1) (len $from) (index . 1) }}
+{{- end }}
+{{- else if not (hasSuffix $domain (get $new.members (first $to))) }}
+{{- $instead = printf ". Keep %sclusterDomain at %s" (index . 1) (trimPrefix ".svc." $domain) }}
+{{- end }}
+[% endif %]
 {{- if eq (toJson $from) (toJson $to) }}
-{{- list "voters" $old.set (printf "the addresses of the quorum members would change, for example from %s to %s. During the restart, members with old and new addresses could not find each other" (get $old.members (first $from)) (get $new.members (first $to))) | toJson }}
+{{- list "voters" $old.set (printf "the addresses of the quorum members would change, for example from %s to %s. During the restart, members with old and new addresses could not find each other%s" (get $old.members (first $from)) (get $new.members (first $to)) $instead) | toJson }}
 {{- else }}
-{{- list "voters" $old.set (printf "the quorum members would change from ids %s to ids %s. During the restart, two leaders could be elected, and topics could be lost" (join ", " $from) (join ", " $to)) (ternary "" (len $to | printf ":%d") (eq (len $from) (len $to))) | toJson }}
+{{- list "voters" $old.set (printf "the quorum members would change from ids %s to ids %s. During the restart, two leaders could be elected, and topics could be lost%s" (join ", " $from) (join ", " $to) $instead) (ternary "" (len $to | printf ":%d") (eq (len $from) (len $to))) | toJson }}
 {{- end }}
 {{- end }}
 
@@ -314,6 +370,9 @@ themselves. Argument: StatefulSets by name, each with the files of its pods.
 {{- $_ := set $members (regexFind "^[^@]*" .) (regexFind "[^@]*$" . | regexFind "^.*:" | trimSuffix ":") }}
 {{- end }}
 {{- $quorum = dict "kind" (ternary "dedicated controllers" "combined mode" (eq $roles "controller")) "set" $name "members" $members }}
+{{- else if and $roles (not $quorum.kind) }}
+{{- /* Brokers show that there are controllers, even if their StatefulSet was deleted. */}}
+{{- $quorum = dict "kind" "dedicated controllers" "set" "" "members" dict }}
 {{- else if not $quorum.kind }}
 {{- with get $settings "zookeeper.connect" }}
 {{- range regexReplaceAll "/.*" . "" | splitList "," }}

@@ -15,6 +15,9 @@ of values; the older names of values in use.
 {{- $next := "" }}
 {{- range $name, $other := $new.ports }}{{ if eq $other $port }}{{ $next = $name }}{{ end }}{{ end }}
 {{- $path := printf "%slisteners.%s" $.values $next }}
+[% if facts.isValue("externalAccess.enabled") %]
+{{- if eq $next "external" }}{{ $path = print $.values "externalAccess" }}{{ end }}
+[% endif %]
 {{- $outside := get $new.outside $next | default list }}
 {{- $addresses := get $old.outside $listener | default list }}
 {{- $before := include "[= prefix =].admitted" (list $.before $port $.namespace) | fromJson }}
@@ -30,6 +33,9 @@ of values; the older names of values in use.
 {{- end }}
 {{- /* Both names at once, with different peers, would be refused. */}}
 {{- $name := printf "listeners.%s.peers" $next }}
+[% if facts.isValue("externalAccess.enabled") %]
+{{- if eq $next "external" }}{{ $name = "externalAccess.peers" }}{{ end }}
+[% endif %]
 {{- $keep := printf "--set-json '%s%s=%s'" $.values (get $.olderNames $name | default $name) (toJson $peers) }}
 [% if guard.ensemble() %]
 {{- if contains "ZOOKEEPER" $port }}
@@ -49,7 +55,20 @@ of values; the older names of values in use.
 {{- end }}
 {{- end }}
 {{- else }}
-{{- $says = append $says (printf "listener %s would change from %s to %s, so its clients would be cut off. Keep the listener in the description until no client uses it" $listener $port (get $new.ports $listener | default "no listener")) }}
+{{- $other := get $new.ports $listener }}
+{{- $instead := "Keep the listener in the description until no client uses it" }}
+[% if facts.isValue("externalAccess.enabled") %]
+{{- if eq $listener "external" }}
+{{- $keep := ternary "enabled at true" (regexFind "^[0-9]+" $port | print "port at ") (empty $other) }}
+{{- $instead = printf "Keep %sexternalAccess.%s until no client uses the listener" $.values $keep }}
+{{- end }}
+[% endif %]
+[% if facts.isValue("tls.enabled") %]
+{{- if and $other (ne (hasSuffix "SSL" $port) (hasSuffix "SSL" $other)) }}
+{{- $instead = printf "Keep %stls.enabled at %t until you can change the settings of all clients" $.values (hasSuffix "SSL" $port) }}
+{{- end }}
+[% endif %]
+{{- $says = append $says (printf "listener %s would change from %s to %s, so its clients would be cut off. %s" $listener $port ($other | default "no listener") $instead) }}
 {{- end }}
 {{- range $says }}
 {{- $refused = append $refused $listener }}

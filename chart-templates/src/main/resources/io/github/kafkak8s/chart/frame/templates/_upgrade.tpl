@@ -284,14 +284,31 @@ its claims. As JSON; {} if nothing is left. Argument: the StatefulSet, if there 
 {{- $pods = regexFind "[0-9]+$" .metadata.name | int | add1 | max $pods }}
 {{- end }}
 {{- end }}
+{{- $claimTemplates := .rendered.spec.volumeClaimTemplates }}
+[% if facts.isValue("storage.persistent") %]
+{{- /* Without pods, only claims show that the data was not in an emptyDir. */}}
+{{- if not (or $claimTemplates $pods) }}
+{{- $claimTemplates = list (dict "metadata" (dict "name" "data")) }}
+{{- $others := list }}
+{{- range $pod.spec.volumes }}{{ if ne .name "data" }}{{ $others = append $others . }}{{ end }}{{ end }}
+{{- $pod = deepCopy $pod }}
+{{- $_ := set $pod.spec "volumes" $others }}
+{{- end }}
+[% endif %]
 {{- $templates := list }}
-{{- range .rendered.spec.volumeClaimTemplates }}
+{{- range $claimTemplates }}
 {{- $templates = append $templates .metadata.name }}
 {{- end }}
 {{- $claims := 0 }}
+[% if guard.switches() and isSmall %]
+{{- $size := "" }}
+[% endif %]
 {{- range .claims }}
 {{- if regexMatch (printf "^(%s)-%s-[0-9]+$" (join "|" $templates) $name) .metadata.name }}
 {{- $claims = regexFind "[0-9]+$" .metadata.name | int | add1 | max $claims }}
+[% if guard.switches() and isSmall %]
+{{- $size = dig "spec" "resources" "requests" "storage" "" . }}
+[% endif %]
 {{- end }}
 {{- end }}
 {{- if .set }}
@@ -305,7 +322,10 @@ its claims. As JSON; {} if nothing is left. Argument: the StatefulSet, if there 
 {{- end }}
 {{- dict
   "metadata" (dict "name" $name "labels" (dict "app.kubernetes.io/version" $version))
-  "spec" (dict "replicas" (default $claims $pods) "template" $pod "volumeClaimTemplates" .rendered.spec.volumeClaimTemplates)
+[% if guard.switches() and isSmall %]
+  "claimSize" $size
+[% endif %]
+  "spec" (dict "replicas" (default $claims $pods) "template" $pod "volumeClaimTemplates" $claimTemplates)
   | toJson }}
 {{- else }}
 {{- dict | toJson }}

@@ -1,0 +1,278 @@
+package io.github.kafkak8s.chart;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.github.kafkak8s.chart.values.ChartValue;
+import io.github.kafkak8s.chart.values.trees.Trees;
+import io.github.kafkak8s.resources.ClusterResources;
+import io.github.kafkak8s.yaml.Yaml;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** What {@code helm upgrade} of the ready-made chart tells users who have only values, and no description. */
+class SwitchUpgradeTest {
+    private static final String BASE = "ready-chart";
+    private static final String QUESTION =
+            "kafka: did you forget your values? To keep them, upgrade with --reset-then-reuse-values,";
+    private static final String TLS = "tls.enabled: true, tls.issuer: ca";
+    private static final String DEDICATED = "controller.enabled: true";
+    private static final String OUTSIDE = TLS + ", externalAccess.enabled: true, externalAccess.domain: a.example";
+
+    /** What is left of the StatefulSets. */
+    private enum Left {
+        ALL,
+        PODS,
+        CLAIMS
+    }
+
+    @TempDir
+    Path folder;
+
+    @ParameterizedTest
+    @EnumSource
+    void forgottenValuesNeverShrinkBrokers(Left left) throws IOException {
+        assertThat(problems("resources.limits.memory: 8Gi", left, "logLevel: WARN"))
+                .singleElement()
+                .asString()
+                .startsWith(QUESTION)
+                .contains("resources.limits.memory from " + (left == Left.CLAIMS ? "8192Mi or more" : "8Gi"))
+                .endsWith(" to 768Mi. To make this change anyway, add default-values:kafka to acceptedChanges");
+        assertThat(problems("storage.size: 100Gi", left, "logLevel: WARN"))
+                .first()
+                .asString()
+                .startsWith(QUESTION)
+                .contains("storage.size from 100Gi to 1Gi");
+        assertThat(problems(DEDICATED, left, "logLevel: WARN"))
+                .first()
+                .asString()
+                .startsWith(QUESTION)
+                .endsWith("defaults: controller.enabled");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            resources.requests.cpu: '2'                                       |                          | resources.requests.cpu from 2 to 100m
+            controller.enabled: true, controller.resources.limits.memory: 8Gi | controller.enabled: true | controller.resources.limits.memory from 8Gi
+            controller.enabled: true, controller.replicaCount: 5              | controller.enabled: true | controller.replicaCount
+            replicaCount: 1                                                   |                          | replicaCount
+            storage.className: ssd                                            |                          | storage.className
+            storage.persistent: false                                         |                          | storage.persistent
+            clusterDomain: a.example                                          |                          | clusterDomain
+            listeners.client.peers: []                                        |                          | listeners.client.peers
+            tls.enabled: true, tls.issuer: ca                                 |                          | tls.enabled
+            """)
+    void theQuestionComesFirst(String before, String after, String reset) throws IOException {
+        assertThat(problems(before, after == null ? "" : after))
+                .first()
+                .asString()
+                .startsWith(QUESTION)
+                .contains("defaults: " + reset);
+    }
+
+    @Test
+    void deliberateReductionsPass() throws IOException {
+        String large = "resources.limits.memory: 8Gi, resources.requests.cpu: '2'";
+
+        assertThat(problems(large, "resources.limits.memory: 6Gi, resources.requests.cpu: 200m"))
+                .isEmpty();
+        assertThat(problems(large, "", "default-values:kafka")).isEmpty();
+        assertThat(problems("resources.limits.memory: 1Gi", "")).isEmpty();
+    }
+
+    /** Without switches, the description itself may have become smaller. */
+    @Test
+    void otherChartsMayGetSmallerDefaults() throws IOException {
+        String base = "kraft-production";
+        Combination large = combination(base, "resources.limits.memory: 64Gi, resources.requests.cpu: '16'");
+
+        assertThat(new Upgrade(combination(base, ""), ChartFolder.files(base), folder)
+                        .problems(ClusterResources.of(large.cluster()).objects()))
+                .isEmpty();
+    }
+
+    @Test
+    void harmlessChangesPass() throws IOException {
+        String watched = "metrics.enabled: true, companions.kafkaExporter.enabled: true";
+
+        assertThat(problems("", watched)).isEmpty();
+        assertThat(problems(watched, "")).isEmpty();
+        assertThat(problems(DEDICATED, DEDICATED + ", replicaCount: 5")).isEmpty();
+        assertThat(problems(TLS, OUTSIDE + ", superUsers: [admin], users: [{name: orders, owns: [orders]}]"))
+                .isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+                                     | controller.enabled: true                             | Keep controller.enabled at false. To change it, install a second
+            controller.enabled: true |                                                      | Keep controller.enabled at true. To change it, install a second
+            controller.enabled: true | controller.enabled: true, controller.replicaCount: 5 | Keep controller.replicaCount at 3. To change it, install a second
+                                     | replicaCount: 5                                      | Keep replicaCount at 3. Only a release that was installed with controller.enabled=true can
+                                     | replicaCount: 1                                      | Keep replicaCount at 3. Only a release that was installed with controller.enabled=true can
+                                     | storage.persistent: false                            | Keep storage.persistent at true. To change it, install a second
+            """)
+    void whatIsFixedNamesItsValue(String before, String after, String advice) throws IOException {
+        assertThat(String.join("\n", problems(before == null ? "" : before, after == null ? "" : after)))
+                .contains(advice)
+                .doesNotContain("descri", "leavingBrokers");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            externalAccess.enabled: false                                                          | Keep externalAccess.enabled at true until
+            externalAccess.enabled: true, externalAccess.domain: a.example, externalAccess.port: 9095 | Keep externalAccess.port at 9094 until
+            externalAccess.enabled: true, externalAccess.domain: b.example                         | Keep the current values of externalAccess.
+            externalAccess.enabled: true, externalAccess.type: NodePort, externalAccess.host: a.example | Keep the current values of externalAccess.
+            externalAccess.enabled: true, externalAccess.type: Addresses, externalAccess.addresses: ['a:1', 'a:2', 'a:3'] | Keep the current values of externalAccess.
+            externalAccess.enabled: true, externalAccess.domain: a.example, externalAccess.peers: [{ipBlock: {cidr: 10.0.0.0/8}}] | --set-json 'externalAccess.peers=[]'
+            """)
+    void accessFromOutsideNamesItsValues(String after, String advice) throws IOException {
+        assertThat(String.join("\n", problems(OUTSIDE, TLS + ", " + after)))
+                .contains(advice, "add clients:kafka-broker:external to")
+                .doesNotContain("descri", "listeners.external");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, on", "true, off"})
+    void tlsIsSwitchedWithABreak(boolean hadTls, String turned) throws IOException {
+        String before = DEDICATED + (hadTls ? ", " + TLS : "");
+        String after = DEDICATED + (hadTls ? "" : ", " + TLS);
+        List<String> problems = problems(before, after);
+
+        assertThat(problems)
+                .last()
+                .asString()
+                .startsWith("kafka: TLS would be turned " + turned + ".")
+                .contains("Keep tls.enabled at " + hadTls, "only in Java, with TlsStep")
+                .contains("--dry-run=server --set 'acceptedChanges={encryption:kafka,clients:kafka-broker:client}'")
+                .endsWith("\"kubectl delete statefulset --cascade=orphan -n kafka --ignore-not-found kafka-broker"
+                        + " kafka-controller && kubectl delete pod -n kafka --ignore-not-found kafka-broker-0"
+                        + " kafka-broker-1 kafka-broker-2 kafka-controller-0 kafka-controller-1 kafka-controller-2\"."
+                        + " Then repeat the last upgrade without --dry-run=server");
+        assertThat(problems(before, Left.CLAIMS, after)).isEqualTo(problems);
+        assertThat(problems(before, Left.CLAIMS, after, "encryption:kafka", "clients:kafka-broker:client"))
+                .isEmpty();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void claimsAreNotLeftBehind(Left left) throws IOException {
+        assertThat(problems("", left, "storage.persistent: false"))
+                .first()
+                .asString()
+                .contains("existing data in /logs on claim data-kafka-broker-0. Keep storage.persistent at true.");
+    }
+
+    @Test
+    void aBreakEmptiesEmptyDirs() throws IOException {
+        assertThat(problems("storage.persistent: false", "storage.persistent: false, " + TLS))
+                .last()
+                .asString()
+                .contains("A break loses all topics and records");
+        assertThat(problems("", TLS)).noneMatch(problem -> problem.contains("A break loses"));
+    }
+
+    @Test
+    void otherCertificatesNeedTheSameCaOrABreak() throws IOException {
+        assertThat(problems(TLS, "tls.enabled: true, tls.issuer: other"))
+                .singleElement()
+                .asString()
+                .contains(
+                        "from Certificates of Issuer ca to Certificates of Issuer other.",
+                        "If the same CA signs the old and the new certificates, only add encryption:kafka to",
+                        "&& kubectl delete certificate,secret -n kafka --ignore-not-found kafka-tls\"")
+                .contains("'acceptedChanges={encryption:kafka}'");
+        assertThat(problems(secret("a", "CN=a"), secret("b", "CN=a")))
+                .singleElement()
+                .asString()
+                .contains("If the same CA signs")
+                .doesNotContain("delete certificate");
+    }
+
+    @Test
+    void anotherSubjectIsASuperUserFirst() throws IOException {
+        assertThat(problems(secret("a", "CN=a"), secret("a", "CN=b")))
+                .singleElement()
+                .asString()
+                .contains("first add the new subject to superUsers");
+        assertThat(problems(secret("a", "CN=a"), secret("a", "CN=a") + ", superUsers: [CN=b]"))
+                .isEmpty();
+        assertThat(problems(secret("a", "CN=a") + ", superUsers: [CN=b]", secret("a", "CN=b") + ", superUsers: [CN=a]"))
+                .isEmpty();
+    }
+
+    private static String secret(String name, String subject) {
+        return "tls.enabled: true, tls.existingSecret: " + name + ", tls.subject: " + subject;
+    }
+
+    private List<String> problems(String before, String after, String... accepted) throws IOException {
+        return problems(before, Left.ALL, after, accepted);
+    }
+
+    private List<String> problems(String before, Left left, String after, String... accepted) throws IOException {
+        Map<String, String> files = KnownObjects.in(ChartFolder.files(BASE), running(before, left));
+        files.remove("values.schema.json");
+        Map<String, Object> values = new TreeMap<>(
+                Trees.map(Yaml.readAll(combination(BASE, after).valuesFile()).get(0)));
+        values.put("acceptedChanges", List.of(accepted));
+        HelmRun.Outcome outcome = ChartFolder.of(files, folder).render("kafka", "kafka", Yaml.write(values));
+        assertThat(outcome.refusal()).matches("(?s)|.* problem\\(s\\)\n.*");
+        return outcome.refusal()
+                .lines()
+                .filter(line -> line.startsWith("  "))
+                .map(line -> line.substring(2, line.length() - 1))
+                .toList();
+    }
+
+    private static List<HasMetadata> running(String values, Left left) {
+        List<HasMetadata> objects =
+                ClusterResources.of(combination(BASE, values).cluster()).objects();
+        List<HasMetadata> running = new ArrayList<>();
+        for (HasMetadata object : objects) {
+            object.getMetadata().setAnnotations(Map.of("meta.helm.sh/release-name", "kafka"));
+            if (left == Left.ALL || !(object instanceof StatefulSet set)) {
+                running.add(object);
+                continue;
+            }
+            String name = set.getMetadata().getName();
+            for (int ordinal = 0; ordinal < set.getSpec().getReplicas(); ordinal++) {
+                running.add(new PersistentVolumeClaimBuilder(
+                                set.getSpec().getVolumeClaimTemplates().get(0))
+                        .editMetadata()
+                        .withName("data-" + name + "-" + ordinal)
+                        .endMetadata()
+                        .build());
+                if (left == Left.PODS) {
+                    running.add(UpgradeGuardTest.pod(objects, name, ordinal));
+                }
+            }
+        }
+        return running;
+    }
+
+    /** @param values the entries of a YAML map in one line, with paths as keys */
+    private static Combination combination(String base, String values) {
+        Combination combination = Combination.defaults(ChartBases.all().get(base));
+        Map<String, Object> settings =
+                new TreeMap<>(Trees.map(Yaml.readAll("{" + values + "}").get(0)));
+        for (ChartValue value : combination.values()) {
+            Object setting = settings.remove(value.path());
+            if (setting != null) {
+                combination = combination.with(value, setting instanceof Number number ? number.longValue() : setting);
+            }
+        }
+        assertThat(settings).as("no values of the chart").isEmpty();
+        return combination;
+    }
+}
