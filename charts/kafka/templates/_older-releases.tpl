@@ -44,14 +44,10 @@ files of the pods; the StatefulSet.
 {{- else }}
 {{- $offers = append $offers "User:" }}
 {{- end }}
-{{- if $settings.dataDir }}
-{{- $offers = ternary "servers with TLS" "servers without TLS" (hasKey $settings "sslQuorum") | list }}
-{{- $uses = $offers }}
-{{- end }}
 {{- dict
   "cluster-id" (regexFind "--cluster-id[ =][^ ]+" $start | trimPrefix "--cluster-id" | trimPrefix " " | trimPrefix "=")
   "node-ids" (regexFind "echo [0-9 ]+[|]" $id | trimPrefix "echo " | trimSuffix "|" | trim | default (regexFind "[0-9]+" $id))
-  "offers" (ternary (join ";" $offers) "" (or (hasKey $settings "listeners") (hasKey $settings "dataDir")))
+  "offers" (ternary (join ";" $offers) "" (hasKey $settings "listeners"))
   "uses" (join ";" $uses)
   | toJson }}
 {{- end }}

@@ -87,12 +87,46 @@ keeps what other tools add. Argument: the StatefulSets before and after by name.
 {{- $running := .set.spec.template }}
 {{- $added := include "kafka-k8s.kafka.differs" (list "" $after $running) }}
 {{- $removed := include "kafka-k8s.kafka.differs" (list "" (pick (first $running.spec.containers) "lifecycle" "resources") (first $after.spec.containers)) }}
+{{- range .set.metadata.managedFields }}
+{{- if hasPrefix "helm" .manager }}
+{{- $removed = include "kafka-k8s.kafka.dropped" (list (dig "fieldsV1" "f:spec" "f:template" dict .) $running $after) | print $removed }}
+{{- end }}
+{{- end }}
 {{- if or $added $removed }}
 {{- $names = append $names $name }}
 {{- end }}
 {{- end }}
 {{- end }}
 {{- join ", " $names }}
+{{- end }}
+
+{{- /*
+Some text if an upgrade removes something that Helm has put into a pod template; else nothing. Argument: the fields that Helm manages, as
+Kubernetes records them; the running pod template; the rendered one.
+*/}}
+{{- define "kafka-k8s.kafka.dropped" -}}
+{{- $managed := first . }}
+{{- $running := index . 1 }}
+{{- $after := last . }}
+{{- range $part := list "annotations" "labels" }}
+{{- range $key, $any := omit (dig "f:metadata" (print "f:" $part) dict $managed) "." }}
+{{- if not (hasKey (get $after.metadata $part) (trimPrefix "f:" $key)) }}x{{ end }}
+{{- end }}
+{{- end }}
+{{- range list "affinity" "imagePullSecrets" "nodeSelector" "priorityClassName" "securityContext" "tolerations" "topologySpreadConstraints" }}
+{{- if hasKey (dig "f:spec" dict $managed) (print "f:" .) }}
+{{- include "kafka-k8s.kafka.differs" (list "" (get $running.spec .) (get $after.spec .)) }}
+{{- end }}
+{{- end }}
+{{- $container := first $running.spec.containers }}
+{{- $fields := dig "f:spec" "f:containers" (printf "k:{\"name\":%q}" $container.name) dict $managed }}
+{{- $own := pick $container (ternary "envFrom" "" (hasKey $fields "f:envFrom")) }}
+{{- range $container.env }}
+{{- if hasKey (dig "f:env" dict $fields) (printf "k:{\"name\":%q}" .name) }}
+{{- $_ := pick . "name" | append ($own.env | default list) | set $own "env" }}
+{{- end }}
+{{- end }}
+{{- include "kafka-k8s.kafka.differs" (list "" $own (first $after.spec.containers)) }}
 {{- end }}
 
 {{- /* Some text if a tree has anything that another one lacks; else nothing. Argument: the path of both, the tree, the other one. */}}
@@ -153,7 +187,6 @@ Argument: the root.
 {{- define "kafka-k8s.kafka.rendered" -}}
 {{- $sets := dict }}
 {{- $files := dict }}
-{{- $volumes := dict }}
 {{- $policies := dict }}
 {{- $services := dict }}
 {{- range $template := list "broker/bootstrap-service.yaml" "broker/configmap.yaml" "broker/external-bootstrap-service.yaml" "broker/external-nodeport-service.yaml" "broker/external-service.yaml" "broker/headless-service.yaml" "broker/networkpolicy.yaml" "broker/statefulset.yaml" "controller/configmap.yaml" "controller/headless-service.yaml" "controller/networkpolicy.yaml" "controller/statefulset.yaml" "kafka-exporter/networkpolicy.yaml" "monitoring/configmap.yaml" "topics/networkpolicy.yaml" }}
@@ -161,8 +194,6 @@ Argument: the root.
 {{- with fromYaml . }}
 {{- if eq .kind "StatefulSet" }}
 {{- $_ := set $sets .metadata.name . }}
-{{- else if eq .kind "PersistentVolume" }}
-{{- $_ := set $volumes .metadata.name . }}
 {{- else if eq .kind "NetworkPolicy" }}
 {{- $_ := set $policies .metadata.name . }}
 {{- else if eq .kind "ConfigMap" }}
@@ -175,15 +206,9 @@ Argument: the root.
 {{- end }}
 {{- $all := dict }}
 {{- range $name, $set := $sets }}
-{{- $own := dict }}
-{{- range $volume, $object := $volumes }}
-{{- if eq (get .metadata.labels "app.kubernetes.io/component") (get $set.metadata.labels "app.kubernetes.io/component") }}
-{{- $_ := set $own $volume . }}
-{{- end }}
-{{- end }}
 {{- /* All brokers have the same Services. */}}
 {{- $entrances := ternary $services dict (eq "broker" (get $set.metadata.labels "app.kubernetes.io/component")) }}
-{{- $_ := set $all $name (dict "set" $set "files" (get $files (include "kafka-k8s.kafka.configMap" $set)) "volumes" $own "policy" (get $policies $name) "services" $entrances) }}
+{{- $_ := set $all $name (dict "set" $set "files" (get $files (include "kafka-k8s.kafka.configMap" $set)) "policy" (get $policies $name) "services" $entrances) }}
 {{- end }}
 {{- toJson $all }}
 {{- end }}
@@ -202,12 +227,6 @@ root, the rendered one with what belongs to it: whoever may not create volumes o
 {{- $set = include "kafka-k8s.kafka.left" (dict "set" $set "rendered" $rendered "pods" $pods "claims" $claims) | fromJson }}
 {{- end }}
 {{- if $set }}
-{{- $volumes := dict }}
-{{- range $name, $volume := (last .).volumes }}
-{{- with lookup "v1" "PersistentVolume" "" $name }}
-{{- $_ := set $volumes $name . }}
-{{- end }}
-{{- end }}
 {{- $policy := dict }}
 {{- if (last .).policy }}
 {{- $policy = lookup "networking.k8s.io/v1" "NetworkPolicy" $namespace $rendered.metadata.name }}
@@ -222,7 +241,7 @@ root, the rendered one with what belongs to it: whoever may not create volumes o
 {{- end }}
 {{- end }}
 {{- end }}
-{{- dict "set" $set "policy" $policy "services" $services "files" (lookup "v1" "ConfigMap" $namespace (include "kafka-k8s.kafka.configMap" $set | default "-")).data "volumes" $volumes | toJson }}
+{{- dict "set" $set "policy" $policy "services" $services "files" (lookup "v1" "ConfigMap" $namespace (include "kafka-k8s.kafka.configMap" $set | default "-")).data | toJson }}
 {{- else }}
 {{- dict | toJson }}
 {{- end }}
@@ -242,14 +261,25 @@ its claims. As JSON; {} if nothing is left. Argument: the StatefulSet, if there 
 {{- $pods = regexFind "[0-9]+$" .metadata.name | int | add1 | max $pods }}
 {{- end }}
 {{- end }}
+{{- $claimTemplates := .rendered.spec.volumeClaimTemplates }}
+{{- /* Without pods, only claims show that the data was not in an emptyDir. */}}
+{{- if not (or $claimTemplates $pods) }}
+{{- $claimTemplates = list (dict "metadata" (dict "name" "data")) }}
+{{- $others := list }}
+{{- range $pod.spec.volumes }}{{ if ne .name "data" }}{{ $others = append $others . }}{{ end }}{{ end }}
+{{- $pod = deepCopy $pod }}
+{{- $_ := set $pod.spec "volumes" $others }}
+{{- end }}
 {{- $templates := list }}
-{{- range .rendered.spec.volumeClaimTemplates }}
+{{- range $claimTemplates }}
 {{- $templates = append $templates .metadata.name }}
 {{- end }}
 {{- $claims := 0 }}
+{{- $size := "" }}
 {{- range .claims }}
 {{- if regexMatch (printf "^(%s)-%s-[0-9]+$" (join "|" $templates) $name) .metadata.name }}
 {{- $claims = regexFind "[0-9]+$" .metadata.name | int | add1 | max $claims }}
+{{- $size = dig "spec" "resources" "requests" "storage" "" . }}
 {{- end }}
 {{- end }}
 {{- if .set }}
@@ -263,7 +293,8 @@ its claims. As JSON; {} if nothing is left. Argument: the StatefulSet, if there 
 {{- end }}
 {{- dict
   "metadata" (dict "name" $name "labels" (dict "app.kubernetes.io/version" $version))
-  "spec" (dict "replicas" (default $claims $pods) "template" $pod "volumeClaimTemplates" .rendered.spec.volumeClaimTemplates)
+  "claimSize" $size
+  "spec" (dict "replicas" (default $claims $pods) "template" $pod "volumeClaimTemplates" $claimTemplates)
   | toJson }}
 {{- else }}
 {{- dict | toJson }}

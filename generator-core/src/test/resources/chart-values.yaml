@@ -4,6 +4,26 @@ Name and brokers:
   replicaCount: 5
   leavingBrokers: 2
   rebalancing: 50Mi
+Switches of the ready-made chart:
+  controller.enabled: true
+  storage.persistent: false
+  tls.enabled: true
+  tls.issuer: kafka-ca
+  tls.issuerKind: ClusterIssuer
+  tls.existingSecret: kafka-certificates
+  tls.subject: CN=kafka
+  users: [{name: shop, produces: [orders], consumes: [payments-*]}]
+  externalAccess.enabled: true
+  externalAccess.type: NodePort
+  externalAccess.acceptOpen: true
+  externalAccess.port: 19094
+  externalAccess.peers: [{ipBlock: {cidr: 203.0.113.0/24}}]
+  externalAccess.domain: kafka.example.com
+  externalAccess.annotations: {networking.gke.io/load-balancer-type: Internal}
+  externalAccess.host: 192.0.2.21
+  externalAccess.firstNodePort: 30020
+  externalAccess.addresses: ["192.0.2.70:9094", "192.0.2.71:9094", "192.0.2.72:9094"]
+  metrics.existingConfigMap: kafka-jmx
 Kafka:
   config: {log.retention.ms: 259200000, num.partitions: 6}
   logLevel: WARN

@@ -74,6 +74,7 @@ defaults:
 described:
   podAnnotations: {}
   podLabels: {}
+digest: v7d0af8f9e947
 mayBeEmpty:
 - image.registry
 - listeners.client.peers
@@ -82,6 +83,298 @@ openIfPublished:
 - listeners.client.peers
 - listeners.office.peers
 - listeners.partners.peers
+otherCharts:
+  atTop: "advertisedListeners allowEveryoneIfNoAclFound allowPlaintextListener annotations apiVersions architecture args auth authorizerClassName autoCreateTopicsEnable automountServiceAccountToken broker brokerRackAssignment brokerRackAssignmentApiVersion brokerRackAwareness brokers cluster clusterId command config configurationOverrides containerPorts containerSecurityContext controller cp-control-center cp-kafka cp-kafka-connect cp-kafka-rest cp-ksql-server cp-schema-registry cp-zookeeper customEnv customLivenessProbe customReadinessProbe customStartupProbe defaultInitContainers defaultReplicationFactor deleteTopicEnable diagnosticMode dnsConfig dnsPolicy enableServiceLinks existingConfigmap existingKraftSecret existingLog4j2ConfigMap existingLog4jConfigMap existingSecretConfig externalAccess externalZookeeper extraArgs extraConfig extraConfigYaml extraContainerPorts extraDeploy extraEnv extraEnvVars extraEnvVarsCM extraEnvVarsSecret extraInit extraInitContainers extraManifests extraVolumeMounts extraVolumes heapOptions heapOpts hostAliases hostIPC hostNetwork image imageTag initContainers interBrokerListenerName interBrokerProtocolVersion jmx kafkaConfig kraft kraftVersion kubeVersion lifecycleHooks listenerSecurityProtocolMap listeners livenessProbe log4j log4j2 logFlushIntervalMessages logFlushIntervalMs logPersistence logRetentionBytes logRetentionCheckIntervalMs logRetentionHours logSegmentBytes logging loglevel logsDirs maxMessageBytes metrics minBrokerId minId minReadySeconds nameOverride namespaceOverride native networkPolicy nodeAffinityPreset nodeIdOffset nodeport numIoThreads numNetworkThreads numPartitions numRecoveryThreadsPerDataDir offsetsTopicReplicationFactor overrideConfiguration pdb persistence podAffinityPreset podAntiAffinityPreset podDisruptionBudget podManagementPolicy podSecurityContext prometheus provisioning rbac readinessProbe replicaCount replicas resources resourcesPreset revisionHistoryLimit rollingUpdatePartition runtime runtimeClassName sasl schedulerName secretConfig securityContext selectorLabels service serviceAccount serviceBindings sidecars singleBroker socketReceiveBufferBytes socketRequestMaxBytes socketSendBufferBytes startupProbe storage storageClass superUsers tls topologySpreadConstraints transactionStateLogMinIsr transactionStateLogReplicationFactor updateStrategy usePasswordFiles volumePermissions zookeeper zookeeperChrootPath zookeeperConnectionTimeoutMs"
+  fixed:
+    client.port: 9092
+    client.protocol: SASL_SSL
+    config.auto.create.topics.enable: true
+    config.delete.topic.enable: true
+    controller.enabled: true
+    controller.replicaCount: 3
+    externalAccess.enabled: true
+    kraft: true
+    metrics.enabled: false
+    storage.persistent: true
+    tls.enabled: true
+    zookeeper: false
+  inConfig: "autoCreateTopicsEnabled broker common controller deleteTopicEnabled logRetentionHours logSegmentBytes numPartitions singleBroker"
+  rows:
+  - accepted: "=replicaCount"
+    keys: "(replicaCount|replicas|brokers)"
+  - accepted: "=replicaCount"
+    keys: "(broker|cluster[.]brokers)[.]replicaCount"
+    when: "controller.enabled=true"
+  - accepted: "=replicaCount"
+    keys: "broker[.]replicaCount"
+    when: "kraft=false"
+  - accepted: "0"
+    keys: "(broker|cluster[.]brokers)[.]replicaCount"
+    when: "controller.enabled=false"
+  - hint: "Set replicaCount to the number of all pods that store records"
+    keys: "(broker|cluster[.]brokers)[.]replicaCount|(replicas|brokers)"
+  - accepted: "=replicaCount"
+    keys: "(controller|cluster[.]controllers)[.]replicaCount"
+    when: "controller.enabled=false"
+  - accepted: "=controller.replicaCount"
+    keys: "(controller|cluster[.]controllers)[.]replicaCount"
+    when: "controller.enabled=true"
+  - hint: "The number of controllers is fixed. For the number of pods that store records, use replicaCount"
+    keys: "(controller|cluster[.]controllers)[.]replicaCount"
+  - accepted: single-broker
+    keys: architecture
+    when: "replicaCount=1"
+  - hint: "Remove it, and set replicaCount to the number of brokers"
+    keys: architecture
+  - hint: "The number of pods is fixed. Remove it, or change the Java description and generate the chart again"
+    keys: "(replicaCount|replicas|brokers|architecture)|(broker|controller|cluster[.]brokers|cluster[.]controllers)[.]replicaCount"
+  - accepted: "=controller.enabled"
+    hint: "The roles of the pods are fixed. Remove it, or change the Java description and generate the chart again"
+    keys: "controller[.]controllerOnly"
+  - accepted: "false"
+    keys: "(broker|controller)[.]autoscaling[.](hpa|vpa)[.]enabled"
+  - hint: "Remove it, because an autoscaler would stop brokers without moving their records"
+    keys: "(broker|controller)[.]autoscaling"
+  - accepted: "=kraft"
+    hint: "The Java description chooses between KRaft and ZooKeeper, and has chosen differently. Remove it"
+    keys: "kraft[.]enabled"
+  - accepted: "=zookeeper"
+    keys: "(zookeeper|cp-zookeeper)[.]enabled"
+  - accepted: "false"
+    keys: "externalZookeeper[.]enabled|(broker|controller)[.]zookeeperMigrationMode"
+  - accepted: "=zookeeper.replicaCount"
+    keys: "zookeeper[.]replicaCount|cp-zookeeper[.]servers"
+  - hint: "This chart runs no ZooKeeper servers. Remove it. To keep the records of a running cluster, see the takeover guide of kafka-k8s"
+    keys: "(zookeeper|cp-zookeeper|externalZookeeper|zookeeperChrootPath|zookeeperConnectionTimeoutMs)|(auth|sasl|tls)[.]zookeeper"
+    when: "zookeeper=false"
+  - hint: "The chart sets the ids and the quorum. Remove it. To keep the records of a running cluster, see the takeover guide of kafka-k8s"
+    keys: "(clusterId|existingKraftSecret|kraftVersion|minId|minBrokerId|nodeIdOffset)|kraft([.][^.]+)?|(broker|controller)[.](minId|quorumBootstrapServers)"
+  - accepted: "=storage.persistent"
+    keys: "(|broker[.]|controller[.]|singleBroker[.]|cluster[.]brokers[.]|cluster[.]controllers[.])persistence[.]enabled"
+  - hint: "If these pods stored your records, as Bitnami's do by default, set storage.size to VALUE. Only dedicated controllers use controller.storage.size"
+    keys: "(controller|cluster[.]controllers)[.]persistence[.]size"
+  - hint: "If these pods stored your records, as Bitnami's do by default, set storage.className to VALUE. Only dedicated controllers use controller.storage.className"
+    keys: "(controller|cluster[.]controllers)[.]persistence[.]storageClass"
+  - hint: "Set controller.storage.className to VALUE"
+    keys: "controller[.](storageClass|storage[.]storageClass|storage[.]storageClassName)"
+  - hint: "Set storage.size to VALUE"
+    keys: "(|broker[.]|controller[.]|singleBroker[.]|cluster[.]brokers[.]|cluster[.]controllers[.])persistence[.]size"
+  - hint: "Set storage.className to VALUE"
+    keys: "(|broker[.]|controller[.]|singleBroker[.]|cluster[.]brokers[.]|cluster[.]controllers[.])persistence[.]storageClass|storageClass|storage[.](storageClass|storageClassName)"
+  - accepted: "[\"readwriteonce\"]"
+    keys: "(|broker[.]|controller[.]|singleBroker[.]|cluster[.]brokers[.]|cluster[.]controllers[.])persistence[.]accessModes"
+  - hint: "Remove it. To keep the records of a running cluster, see the takeover guide of kafka-k8s"
+    keys: "(|broker[.]|controller[.])persistence[.](existingClaim|mountPath|dataDir)|logsDirs"
+  - accepted: "false"
+    keys: "(|broker[.]|controller[.])logPersistence[.]enabled|(|defaultInitContainers[.])volumePermissions[.]enabled"
+  - hint: "The chart chooses where Kafka writes its log. Remove it"
+    keys: "(|broker[.]|controller[.])logPersistence"
+  - hint: "The chart chooses the owner of its volumes. Remove it"
+    keys: "(|defaultInitContainers[.])volumePermissions"
+  - accepted: "=config.auto.create.topics.enable"
+    hint: "Add auto.create.topics.enable: VALUE to config"
+    keys: "(autoCreateTopicsEnable|kafkaConfig[.]autoCreateTopicsEnable|config[.]autoCreateTopicsEnabled)"
+  - accepted: "=config.delete.topic.enable"
+    hint: "Add delete.topic.enable: VALUE to config"
+    keys: "(deleteTopicEnable|config[.]deleteTopicEnabled)"
+  - hint: "Add num.partitions: VALUE to config"
+    keys: "(|kafkaConfig[.]|config[.])numPartitions"
+  - hint: "Add log.retention.hours: VALUE to config"
+    keys: "(|kafkaConfig[.]|config[.])logRetentionHours"
+  - hint: "Add log.segment.bytes: VALUE to config"
+    keys: "(|config[.])logSegmentBytes"
+  - hint: "Add default.replication.factor: VALUE to config"
+    keys: "(|kafkaConfig[.])defaultReplicationFactor"
+  - hint: "Add offsets.topic.replication.factor: VALUE to config"
+    keys: "(|kafkaConfig[.])offsetsTopicReplicationFactor"
+  - hint: "Add transaction.state.log.replication.factor: VALUE to config"
+    keys: "(|kafkaConfig[.])transactionStateLogReplicationFactor"
+  - hint: "Add transaction.state.log.min.isr: VALUE to config"
+    keys: "(|kafkaConfig[.])transactionStateLogMinIsr"
+  - hint: "Add min.insync.replicas: VALUE to config"
+    keys: "cluster[.]minInSyncReplicas"
+  - hint: "Add log.retention.bytes: VALUE to config"
+    keys: logRetentionBytes
+  - hint: "Add log.retention.check.interval.ms: VALUE to config"
+    keys: logRetentionCheckIntervalMs
+  - hint: "Add log.flush.interval.messages: VALUE to config"
+    keys: logFlushIntervalMessages
+  - hint: "Add log.flush.interval.ms: VALUE to config"
+    keys: logFlushIntervalMs
+  - hint: "Add message.max.bytes: VALUE to config"
+    keys: maxMessageBytes
+  - hint: "Add num.io.threads: VALUE to config"
+    keys: numIoThreads
+  - hint: "Add num.network.threads: VALUE to config"
+    keys: numNetworkThreads
+  - hint: "Add num.recovery.threads.per.data.dir: VALUE to config"
+    keys: numRecoveryThreadsPerDataDir
+  - hint: "Add socket.receive.buffer.bytes: VALUE to config"
+    keys: socketReceiveBufferBytes
+  - hint: "Add socket.request.max.bytes: VALUE to config"
+    keys: socketRequestMaxBytes
+  - hint: "Add socket.send.buffer.bytes: VALUE to config"
+    keys: socketSendBufferBytes
+  - hint: "is a text, but this chart expects a map, such as {num.partitions: 6}. Write each setting as an entry of config"
+    keys: "config$"
+  - hint: "Move the settings to config, which is a map such as {num.partitions: 6}. Leave out listeners and node ids, because the chart sets them"
+    keys: "(|broker[.]|controller[.])(extraConfig|extraConfigYaml|overrideConfiguration|existingConfigmap)|(broker|controller)[.]config|configurationOverrides|kafkaConfig[.]extraConfig|config[.](common|singleBroker|controller|broker)"
+  - hint: "Name a Secret in envFromSecrets, and refer to its entries in config with a config provider"
+    keys: "(|broker[.]|controller[.])(secretConfig|existingSecretConfig)"
+  - hint: "Set logLevel to VALUE"
+    keys: "(loglevel|logging[.]level)"
+  - accepted: "true"
+    keys: "logging[.]consoleOnly"
+  - accepted: "false"
+    keys: "image[.]debug"
+  - hint: "The chart writes the configuration of the log. Remove it, and use logLevel"
+    keys: "(log4j|log4j2|existingLog4jConfigMap|existingLog4j2ConfigMap|logging([.][^.]+)?|image[.]debug)"
+  - accepted: "*"
+    keys: "provisioning[.](enabled|waitForKafka)"
+  - hint: "Move the list to topics. Its entries can keep name, partitions, replicationFactor and config"
+    keys: "provisioning[.]topics"
+  - hint: "Set partitions and replicationFactor in each entry of topics"
+    keys: "provisioning[.](numPartitions|replicationFactor)"
+  - hint: "The chart configures the Job that creates topics. Remove it"
+    keys: "provisioning([.][^.]+)?"
+  - hint: "is a text, but this chart expects a map. Remove it, because the chart needs its own image. For a mirror, use image.registry"
+    keys: "image$"
+  - hint: "Remove it. To choose a tag of this chart's image, use image.tag"
+    keys: imageTag
+  - hint: "Set image.pullPolicy to VALUE"
+    keys: "image[.]imagePullPolicy"
+  - hint: "Move the list to imagePullSecrets"
+    keys: "image[.]pullSecrets"
+  - accepted: jvm
+    keys: runtime
+  - hint: "Use fullnameOverride, which is the whole name of the cluster"
+    keys: nameOverride
+  - hint: "Remove it, and choose the namespace with helm --namespace"
+    keys: namespaceOverride
+  - hint: "Set heap to a size such as 4Gi. Without that value, the heap follows from resources.limits.memory"
+    keys: "(|broker[.]|controller[.])heapOpts|heapOptions"
+  - accepted: none
+    hint: "For the pods that store records, set resources.requests.cpu and resources.limits.memory"
+    keys: "(|broker[.]|controller[.])resourcesPreset"
+  - hint: "The chart sets only CPU and memory. Remove it"
+    keys: "(|controller[.])resources[.](requests|limits)[.]ephemeral-storage"
+  - hint: "If these pods stored your records, use resources. Only dedicated controllers use controller.resources"
+    keys: "cluster[.]controllers[.]resources"
+  - hint: "For the pods that store records, use resources at the top level"
+    keys: "(broker|controller|singleBroker|cluster[.]brokers|cluster[.]controllers)[.]resources"
+  - hint: "Move it to the top level, where the values of the pods that store records are"
+    keys: "(broker|controller)[.](affinity|nodeSelector|tolerations|podLabels|podAnnotations|terminationGracePeriodSeconds)"
+  - hint: "Use priorityClassName at the top level"
+    keys: "(broker|controller)[.]priorityClassName"
+  - hint: "For the pods that store records, set podAntiAffinity to required or preferred. Only dedicated controllers use controller.podAntiAffinity"
+    keys: "controller[.]podAntiAffinityPreset"
+  - accepted: soft
+    keys: "(|broker[.]|controller[.])podAntiAffinityPreset"
+    when: "podAntiAffinity=preferred"
+  - accepted: hard
+    keys: "(|broker[.]|controller[.])podAntiAffinityPreset"
+    when: "podAntiAffinity=required"
+  - hint: "Set podAntiAffinity to required instead of hard, or to preferred instead of soft"
+    keys: "(|broker[.]|controller[.])podAntiAffinityPreset"
+  - hint: "For the pods that store records, use nodeSelector, or affinity as in a pod spec"
+    keys: "(|broker[.]|controller[.])(podAffinityPreset|nodeAffinityPreset)"
+  - hint: "To spread the brokers over zones, set topologySpread to true"
+    keys: "(|broker[.]|controller[.])topologySpreadConstraints"
+  - hint: "Use env, which is a map such as {TZ: Etc/UTC}. Move variables that are settings of Kafka to config"
+    keys: "(|broker[.]|controller[.])extraEnvVars|(extraEnv|customEnv)"
+  - hint: "Copy the variables to env, or name a Secret in envFromSecrets"
+    keys: "(|broker[.]|controller[.])extraEnvVarsCM"
+  - hint: "Add the name to the list envFromSecrets"
+    keys: "(|broker[.]|controller[.])extraEnvVarsSecret"
+  - hint: "The security context is fixed. Remove it. On OpenShift, set openshift to true"
+    keys: "(|broker[.]|controller[.])(podSecurityContext|containerSecurityContext)|securityContext"
+  - hint: "The chart has its own probes. Remove it"
+    keys: "(|broker[.]|controller[.])(livenessProbe|readinessProbe|startupProbe|customLivenessProbe|customReadinessProbe|customStartupProbe)"
+  - accepted: parallel
+    keys: "(|broker[.]|controller[.])podManagementPolicy"
+  - accepted: rollingupdate
+    keys: "(|broker[.]|controller[.])updateStrategy"
+  - accepted: "false"
+    keys: "(|broker[.]|controller[.]|serviceAccount[.])automountServiceAccountToken|(|broker[.]|controller[.])(enableServiceLinks|hostIPC|hostNetwork)"
+  - accepted: "true"
+    keys: "serviceAccount[.]create"
+  - accepted: "*"
+    keys: "rbac[.]create"
+  - hint: "The chart creates its own ServiceAccounts. Remove it. For a cloud role, use serviceAccount.annotations"
+    keys: "serviceAccount[.](create|name)"
+  - accepted: "=podDisruptionBudget.enabled"
+    hint: "Set podDisruptionBudget.enabled to VALUE"
+    keys: "(|broker[.]|controller[.])pdb[.](create|enabled)"
+  - accepted: "1"
+    keys: "(pdb|broker[.]pdb|controller[.]pdb|podDisruptionBudget)[.]maxUnavailable"
+  - hint: "The chart's PodDisruptionBudgets let one pod of each kind be down. Remove it"
+    keys: "(pdb|broker[.]pdb|controller[.]pdb|podDisruptionBudget)[.](minAvailable|maxUnavailable)"
+  - hint: "Move the objects to extraObjects. The chart does not evaluate templates there, so replace each template by its result"
+    keys: "(extraDeploy|extraManifests)"
+  - hint: "Use commonAnnotations"
+    keys: annotations
+  - accepted: "=client.protocol"
+    keys: "(listeners[.]client[.]protocol|auth[.]clientProtocol)"
+  - hint: "is VALUE, but the Java description chooses the protocols. Remove it. The chart's values.yaml names the protocol of each listener"
+    keys: "(listeners[.]client[.]protocol|auth[.]clientProtocol)"
+  - accepted: plaintext
+    keys: "listeners[.](controller|interbroker)[.]protocol|auth[.](controller|interBroker)Protocol"
+    when: "tls.enabled=false"
+  - accepted: "false"
+    keys: "auth[.](client|interBroker|controller|external)[.]enabled"
+    when: "tls.enabled=false"
+  - accepted: "true"
+    keys: allowPlaintextListener
+  - accepted: client
+    keys: "listeners[.]client[.]name"
+  - accepted: "=client.port"
+    keys: "listeners[.]client[.](containerPort|port)|(containerPorts|service[.]ports)[.]client|service[.]port"
+  - accepted: "=tls.enabled"
+    keys: "tls[.]enabled"
+  - hint: "is a text or a list, but this chart expects a map, and sets the listeners itself. Remove it"
+    keys: "listeners$"
+  - hint: "The chart sets the listeners, their ports and their addresses. Remove it"
+    keys: "listeners[.](client|controller|interbroker|interBroker|external)[.](protocol|name|containerPort|port|sslClientAuth)|listeners[.](advertisedListeners|extraListeners|overrideListeners|securityProtocolMap)|(advertisedListeners|listenerSecurityProtocolMap|interBrokerListenerName|containerPorts)|service[.](port|ports|internalPort|externalPort)"
+  - hint: "is a text, but this chart expects a list. Write each name as an entry of superUsers, without the \"User:\" prefix"
+    keys: "superUsers$"
+  - hint: "The Java description chooses TLS, logins and ACLs. Remove it, or change the description and generate the chart again"
+    keys: "(auth|sasl|tls)([.][^.]+)?|(superUsers|allowEveryoneIfNoAclFound|authorizerClassName)"
+  - accepted: "=externalAccess.enabled"
+    keys: "(externalAccess|nodeport)[.]enabled"
+  - accepted: "false"
+    keys: "(externalAccess|defaultInitContainers)[.]autoDiscovery[.]enabled|externalAccess[.]controller[.]forceExpose"
+  - hint: "The Java description chooses the access from outside. Remove it, or change the description and generate the chart again"
+    keys: "(externalAccess|nodeport)([.][^.]+)?|service[.](nodePorts|loadBalancerIP|loadBalancerClass|loadBalancerSourceRanges|externalTrafficPolicy|allocateLoadBalancerNodePorts)"
+  - accepted: "true"
+    keys: "service[.]headless[.]publishNotReadyAddresses"
+  - accepted: none
+    keys: "service[.]sessionAffinity"
+  - hint: "Use commonLabels"
+    keys: "service[.]labels"
+  - accepted: "true"
+    keys: "networkPolicy[.]allowExternalEgress"
+  - hint: "Remove it, and list the clients that may connect in listeners.client.peers. An empty list allows all clients"
+    keys: "networkPolicy[.](allowExternal|addExternalClientAccess|explicitNamespacesSelector|extraIngress|ingressNSMatchLabels|ingressNSPodMatchLabels|ingressPodMatchLabels)"
+  - hint: "Remove it, and list the clients that may connect in the peers of each listener"
+    keys: "networkPolicy[.](allowExternal|addExternalClientAccess|explicitNamespacesSelector|extraIngress|ingressNSMatchLabels|ingressNSPodMatchLabels|ingressPodMatchLabels|externalAccess)"
+  - accepted: "=metrics.enabled"
+    keys: "(metrics|metrics[.]jmx|prometheus[.]jmx)[.]enabled"
+  - accepted: "false"
+    keys: "metrics[.](kafka|serviceMonitor|prometheusRule)[.]enabled"
+  - hint: "Remove it. If the pods export metrics, add your own PodMonitor to extraObjects"
+    keys: "metrics[.]serviceMonitor"
+  - hint: "Add your own PrometheusRule to extraObjects"
+    keys: "metrics[.]prometheusRule[.]groups"
+  - accepted: "false"
+    keys: "(cp-schema-registry|cp-kafka-rest|cp-kafka-connect|cp-ksql-server|cp-control-center)[.]enabled"
+  - hint: "Remove it, and install that program with another chart"
+    keys: "(cp-schema-registry|cp-kafka-rest|cp-kafka-connect|cp-ksql-server|cp-control-center)"
+  - hint: "Move its keys to the top level, where the values of the brokers are"
+    keys: cp-kafka
+  - accepted: "false"
+    keys: "(diagnosticMode|serviceBindings|brokerRackAwareness)[.]enabled"
+  - hint: "The chart has its own init containers. Remove it"
+    keys: "defaultInitContainers([.][^.]+)?"
 renamed:
   controller.resources.cpu:
   - controller.resources.requests.cpu
@@ -99,3 +392,75 @@ renamed:
   - resources.limits.cpu
   resources.memory:
   - resources.limits.memory
+types:
+  affinity: map
+  commonAnnotations: texts
+  commonLabels: texts
+  config: map
+  controller.affinity: map
+  controller.nodeSelector: texts
+  controller.podAntiAffinity:
+  - required
+  - preferred
+  - none
+  controller.resources.limits.memory: bytes
+  controller.resources.memory: bytes
+  controller.resources.requests.memory: bytes
+  controller.storage.size: bytes
+  controller.tolerations:
+    tolerationSeconds: integer
+  env: texts
+  envFromSecrets: {}
+  extraObjects: {}
+  global.imagePullSecrets: {}
+  heap: bytes
+  image.pullPolicy:
+  - IfNotPresent
+  - Always
+  - Never
+  imagePullPolicy:
+  - IfNotPresent
+  - Always
+  - Never
+  imagePullSecrets: {}
+  leavingBrokers: integer
+  listeners.office.firstNodePort: integer
+  listeners.public.annotations: texts
+  logFormat:
+  - TEXT
+  - JSON
+  logLevel:
+  - TRACE
+  - DEBUG
+  - INFO
+  - WARN
+  - ERROR
+  networkPolicy.enabled: flag
+  nodeSelector: texts
+  openshift: flag
+  podAnnotations: texts
+  podAntiAffinity:
+  - required
+  - preferred
+  - none
+  podDisruptionBudget.enabled: flag
+  podLabels: texts
+  rebalancing: bytes
+  replicaCount: integer
+  resources.limits.memory: bytes
+  resources.memory: bytes
+  resources.requests.memory: bytes
+  service.annotations: texts
+  serviceAccount.annotations: texts
+  storage.size: bytes
+  superUsers: {}
+  terminationGracePeriodSeconds: integer
+  tolerations:
+    tolerationSeconds: integer
+  topics:
+    config: map
+    deleted: flag
+    diskShare: integer
+    partitions: integer
+    replicationFactor: integer
+  topologySpread: flag

@@ -252,7 +252,8 @@ global:
   # cannot change this value.
   defaultStorageClass: ""
 
-# Additional Kubernetes objects, such as a PodMonitor. The chart renders them unchanged.
+# Additional Kubernetes objects, such as a PodMonitor. The chart renders them unchanged, and does not
+# evaluate templates in them.
 extraObjects: []
 
 # Changes that the chart refuses, but that you want to make anyway. Copy their names from the error message of

@@ -1,13 +1,15 @@
 {{ include "kafka-k8s.external.values" . -}}
 {{- /* Renders nothing, but stops Helm with all problems. */}}
-{{- define "kafka-k8s.external.digest" }}4326d9625c43{{ end }}
-{{- if ne (include "kafka-k8s.external.digest" .) "4326d9625c43" }}
+{{- define "kafka-k8s.external.digest" }}6bfabe5ffe58{{ end }}
+{{- if ne (include "kafka-k8s.external.digest" .) "6bfabe5ffe58" }}
 {{- fail "1 problem(s)\n  chart external: the umbrella chart contains a different chart with the same name, and Helm would mix up their templates. Rename one of the two descriptions. To keep the name of a running cluster, set fullnameOverride." }}
 {{- end }}
-{{- $problems := include "kafka-k8s.external.problems" . | splitList "\n" | compact }}
-{{- if .Release.IsUpgrade }}
+{{- $problems := include "kafka-k8s.external.problems" . | splitList "\n" | compact | concat .foreignProblems }}
+{{- /* Defaults stand in for refused keys of other charts: a comparison would report changes that nobody asked for. */}}
+{{- if and .Release.IsUpgrade (not .foreignProblems) }}
 {{- $problems = include "kafka-k8s.external.upgrade" . | fromJsonArray | concat $problems }}
 {{- end }}
 {{- with $problems }}
-{{- fail (printf "%d problem(s)\n  %s." (len .) (join ".\n  " .)) }}
+{{- $subchart := ternary "" (include "kafka-k8s.external.valuesPath" $ | trimSuffix "." | printf "%s: ") $.Chart.IsRoot }}
+{{- fail (printf "%s%d problem(s)\n  %s." $subchart (len .) (join ".\n  " .)) }}
 {{- end }}

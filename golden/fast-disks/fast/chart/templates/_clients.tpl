@@ -47,7 +47,9 @@ of values; the older names of values in use.
 {{- end }}
 {{- end }}
 {{- else }}
-{{- $says = append $says (printf "listener %s would change from %s to %s, so its clients would be cut off. Keep the listener in the description until no client uses it" $listener $port (get $new.ports $listener | default "no listener")) }}
+{{- $other := get $new.ports $listener }}
+{{- $instead := "Keep the listener in the description until no client uses it" }}
+{{- $says = append $says (printf "listener %s would change from %s to %s, so its clients would be cut off. %s" $listener $port ($other | default "no listener") $instead) }}
 {{- end }}
 {{- range $says }}
 {{- $refused = append $refused $listener }}

@@ -31,9 +31,6 @@ of values; the older names of values in use.
 {{- /* Both names at once, with different peers, would be refused. */}}
 {{- $name := printf "listeners.%s.peers" $next }}
 {{- $keep := printf "--set-json '%s%s=%s'" $.values (get $.olderNames $name | default $name) (toJson $peers) }}
-{{- if contains "ZOOKEEPER" $port }}
-{{- $keep = printf "--set %snetworkPolicy.enabled=false" $.values }}
-{{- end }}
 {{- $says = append $says (printf "listener %s would immediately be closed to clients %s. To keep their access, add %s" $listener (join ", and to clients " $lost.words) $keep) }}
 {{- end }}
 {{- $gone := $addresses }}
@@ -47,7 +44,9 @@ of values; the older names of values in use.
 {{- end }}
 {{- end }}
 {{- else }}
-{{- $says = append $says (printf "listener %s would change from %s to %s, so its clients would be cut off. Keep the listener in the description until no client uses it" $listener $port (get $new.ports $listener | default "no listener")) }}
+{{- $other := get $new.ports $listener }}
+{{- $instead := "Keep the listener in the description until no client uses it" }}
+{{- $says = append $says (printf "listener %s would change from %s to %s, so its clients would be cut off. %s" $listener $port ($other | default "no listener") $instead) }}
 {{- end }}
 {{- range $says }}
 {{- $refused = append $refused $listener }}
@@ -98,11 +97,6 @@ the users of an installation that was taken over. Argument: the StatefulSet and 
 {{- /* That between brokers of a cluster that was taken over has another name. */}}
 {{- if gt (len $ports) 1 }}
 {{- $ports = omit $ports (get $settings "inter.broker.listener.name" | lower) }}
-{{- end }}
-{{- if $settings.dataDir }}
-{{- range (first .set.spec.template.spec.containers).ports }}
-{{- if hasPrefix "client" .name }}{{ $_ := set $ports .name (printf "%d ZOOKEEPER" (int .containerPort)) }}{{ end }}
-{{- end }}
 {{- end }}
 {{- $outside := dict }}
 {{- range regexFind "advertised[.]listeners=[^\"]*" (get (.files | default dict) "start.sh") | trimPrefix "advertised.listeners=" | splitList "," }}

@@ -7,12 +7,10 @@ after by name, each with the files of its pods, their static volumes, NetworkPol
 {{- $refused := list }}
 {{- $release := .root.Release }}
 {{- $values := include "kafka-k8s.kafka.valuesPath" .root }}
+{{- $anew := "To change it, install a second release and copy the topics" }}
+{{- $stop := "" }}
 {{- $quorum := include "kafka-k8s.kafka.quorum" .before | fromJson }}
 {{- $next := include "kafka-k8s.kafka.quorum" .after | fromJson }}
-{{- $known := false }}
-{{- range $member, $address := $next.members }}
-{{- $known = or $known (hasKey $quorum.members $member) }}
-{{- end }}
 {{- $from := include "kafka-k8s.kafka.phase" .before }}
 {{- $to := include "kafka-k8s.kafka.phase" .after }}
 {{- $step := print $from $to }}
@@ -26,12 +24,14 @@ after by name, each with the files of its pods, their static volumes, NetworkPol
 {{- end }}
 {{- if and $quorum.kind (ne $quorum.kind $next.kind) }}
 {{- if not $moves }}
-{{- $harms = append $harms (list "coordination" $release.Name (printf "would change from %s to %s. The cluster would start without your topics. To move from ZooKeeper to KRaft, describe a migration. For any other change, install a second release and copy the topics" $quorum.kind $next.kind)) }}
+{{- $instead := "To move from ZooKeeper to KRaft, describe a migration. For any other change, install a second release and copy the topics" }}
+{{- if not (contains "ZooKeeper" $quorum.kind) }}
+{{- $instead = printf "Keep %scontroller.enabled at %t. %s" $values (ne $quorum.kind "combined mode") $anew }}
 {{- end }}
-{{- else if and $quorum.kind (not $quorum.set) (not $known) }}
-{{- $harms = append $harms (list "coordination" $release.Name (printf "ZooKeeper would change from %s to %s. Unless both addresses lead to the same ensemble, Kafka would no longer find your topics" (keys $quorum.members | sortAlpha | join ",") (keys $next.members | sortAlpha | join ","))) }}
+{{- $harms = append $harms (list "coordination" $release.Name (printf "would change from %s to %s. The cluster would start without your topics. %s" $quorum.kind $next.kind $instead)) }}
+{{- end }}
 {{- else if and $quorum.set (eq $quorum.set $next.set) (ne (toJson $quorum.members) (toJson $next.members)) }}
-{{- $harms = append $harms (include "kafka-k8s.kafka.voters" (list $quorum $next) | fromJsonArray) }}
+{{- $harms = append $harms (include "kafka-k8s.kafka.voters" (list $quorum $values $next) | fromJsonArray) }}
 {{- end }}
 {{- range $name, $running := .before }}
 {{- $rendered := get $.after $name }}
@@ -62,7 +62,7 @@ after by name, each with the files of its pods, their static volumes, NetworkPol
 {{- if and $old.early (ne $old.voters $new.voters) }}
 {{- $voters := include "kafka-k8s.kafka.quorum" (dict $name $running) | fromJson }}
 {{- $others := include "kafka-k8s.kafka.quorum" (dict $name $rendered) | fromJson }}
-{{- $harms = append $harms (include "kafka-k8s.kafka.voters" (list $voters $others) | fromJsonArray) }}
+{{- $harms = append $harms (include "kafka-k8s.kafka.voters" (list $voters $values $others) | fromJsonArray) }}
 {{- end }}
 {{- $harms = include "kafka-k8s.kafka.clients" (dict "before" $running "after" $rendered "name" $name "namespace" $release.Namespace "values" $values "olderNames" $.root.olderNames) | fromJsonArray | concat $harms }}
 {{- $lacks := list }}
@@ -72,13 +72,7 @@ after by name, each with the files of its pods, their static volumes, NetworkPol
 {{- $needs = include "kafka-k8s.kafka.missing" (list $new.uses $old.offers) | fromJsonArray }}
 {{- end }}
 {{- if or $lacks $needs }}
-{{- $advice := "Follow the steps of TlsStep in the description, one upgrade at a time" }}
-{{- if contains "Certificates of" (join " " $needs) }}
-{{- $advice = "This is safe only if the same CA signs the old and the new certificates" }}
-{{- else if contains "the l" (concat $lacks $needs | join " ") }}
-{{- $advice = "Keep inherited(…) in the description until the cluster uses TLS" }}
-{{- end }}
-{{- $harms = append $harms (list "encryption" $release.Name (printf "connections between pods would change from %s to %s. Old and new pods could not connect to each other, so brokers would stop accepting records. %s" (join ", " $lacks) (join ", " $needs) $advice)) }}
+{{- $stop = include "kafka-k8s.kafka.otherTls" (list $old.uses $new.uses $lacks $needs $release.Name $values) }}
 {{- end }}
 {{- if and $old.broker (lt (int $new.replicas) (int $old.replicas)) }}
 {{- $instead := "First move the replicas to the remaining brokers" }}
@@ -95,6 +89,9 @@ after by name, each with the files of its pods, their static volumes, NetworkPol
 {{- $instead = printf "Keep at least %d brokers, because the replication factor is %d. To use fewer brokers, first reduce the replication factor of all topics with kafka-reassign-partitions.sh" $factor $factor }}
 {{- end }}
 {{- end }}
+{{- if or $old.controller $new.controller }}
+{{- $instead = printf "Keep %sreplicaCount at %d" $values (int $old.replicas) }}
+{{- end }}
 {{- $stayed := dig "ids" list ($.emptied | default dict) | len | sub $old.replicas }}
 {{- if and $.root.Values.leavingBrokers (gt $stayed (sub $new.replicas $.root.Values.leavingBrokers)) }}
 {{- $refused = append $refused (printf "%s: after this scale-down, %sleavingBrokers=%d would move the replicas off even more brokers. Set it to 0" $name $values (int64 $.root.Values.leavingBrokers)) }}
@@ -110,32 +107,19 @@ after by name, each with the files of its pods, their static volumes, NetworkPol
 {{- $unseen = append $unseen . }}
 {{- end }}
 {{- end }}
-{{- $moved := list }}
-{{- range $volume, $after := $rendered.volumes }}
-{{- with get ($running.volumes | default dict) $volume }}
-{{- $directory := include "kafka-k8s.kafka.directory" . }}
-{{- if ne $directory (include "kafka-k8s.kafka.directory" $after) }}
-{{- $moved = append $moved $after }}
-{{- /* Brokers without a vote read their metadata again. */}}
-{{- if or $old.controller (contains (regexReplaceAll "[0-9]+$" $after.spec.claimRef.name "0" | print "claim ") (toJson $old.data)) }}
-{{- $unseen = append $unseen $directory }}
-{{- end }}
-{{- end }}
-{{- end }}
-{{- end }}
 {{- if $unseen }}
-{{- $harms = append $harms (list "storage" $name (printf "the new pods would not find the existing data in %s" (join " and in " $unseen))) }}
+{{- $says := print "the new pods would not find the existing data in " (join " and in " $unseen) }}
+{{- $hasClaims := contains " on claim " (first $unseen) }}
+{{- if eq $hasClaims (empty $rendered.set.spec.volumeClaimTemplates) }}
+{{- $says = printf "%s. Keep %sstorage.persistent at %t. %s" $says $values $hasClaims $anew }}
+{{- end }}
+{{- $harms = append $harms (list "storage" $name $says) }}
 {{- else if and $old.metadata $new.metadata (ne $old.metadata $new.metadata) }}
 {{- if has $old.metadata $new.data }}
 {{- $harms = append $harms (list "storage" $name (printf "the metadata log would move from %s to %s. Kafka would find the old log next to the records, and would not start" $old.metadata $new.metadata)) }}
 {{- else if $old.controller }}
 {{- $harms = append $harms (list "storage" $name (printf "the metadata log would move from %s to %s. Controllers would start with an empty log. After a majority has restarted, Kafka would no longer find your topics" $old.metadata $new.metadata)) }}
 {{- end }}
-{{- end }}
-{{- with $moved }}
-{{- $volume := first . }}
-{{- $claim := $volume.spec.claimRef.name }}
-{{- $refused = append $refused (printf "%s: Kubernetes does not update the directory of a volume. Keep the directory, or change one volume per upgrade. Before each upgrade, delete the volume and its claim, so that the pod starts with an empty volume: \"kubectl delete pv %s --wait=false && kubectl delete pvc %s -n %s --wait=false && kubectl delete pod %s%s -n %s\"" $name $volume.metadata.name $claim $release.Namespace $name (regexFind "-[0-9]+$" $claim) $release.Namespace) }}
 {{- end }}
 {{- if and $old.version $new.version (semverCompare (printf "<%s.0" $old.version) (print $new.version ".0")) }}
 {{- $harms = append $harms (list "older-kafka" $release.Name (printf "would downgrade from Kafka %s to %s. An older Kafka does not start if the metadata version is newer than it supports" $old.version $new.version)) }}
@@ -157,6 +141,8 @@ after by name, each with the files of its pods, their static volumes, NetworkPol
 {{- $field = printf "%s from %s to %s" $field (first $sizes) (last $sizes) }}
 {{- else if hasPrefix "the StorageClass" $field }}
 {{- $afterwards = append $afterwards ". Only new volume claims use the new StorageClass" }}
+{{- $class := get $before $field | trimPrefix "null" | default "\"\"" }}
+{{- $afterwards = append $afterwards (printf ". Or keep %s%sstorage.className at %s" $values (ternary "" "controller." $old.broker) $class) }}
 {{- else if eq "the service name" $field }}
 {{- $afterwards = append $afterwards (printf ". The old Service must exist until all pods have restarted. To keep it, first run \"kubectl annotate service -n %s %s helm.sh/resource-policy=keep\"" $release.Namespace (get $before $field)) }}
 {{- else if and (eq "the list of claim templates" $field) (gt (len (splitList "," $value)) (len (splitList "," (get $before $field)))) }}
@@ -206,7 +192,17 @@ after by name, each with the files of its pods, their static volumes, NetworkPol
 {{- $problems = append $problems (printf "%s: %s. To make this change anyway, add %s to %sacceptedChanges" (index . 1) (index . 2) $token $values) }}
 {{- end }}
 {{- end }}
-{{- concat $problems $refused | uniq | toJson }}
+{{- $problems = concat $problems $refused | uniq }}
+{{- if and $stop (not (has (print "encryption:" $release.Name) ($.root.Values.acceptedChanges | default list))) }}
+{{- /* Last, because nobody should stop the pods while the upgrade is refused for another reason. */}}
+{{- $problems = append $problems (include "kafka-k8s.kafka.fullStop" (list . $stop $harms)) }}
+{{- end }}
+{{- with include "kafka-k8s.kafka.forgotten" (list . $problems) }}
+{{- /* For checks.yaml, which puts this question before the problems of values too. */}}
+{{- $_ := set $.root "forgottenValues" (list .) }}
+{{- $problems = concat (list .) $problems }}
+{{- end }}
+{{- toJson $problems }}
 {{- end }}
 
 {{- /*
@@ -266,16 +262,26 @@ files of its pods.
 {{- end }}
 {{- end }}
 
-{{- /* The harm of other members of a quorum, as a JSON array. Argument: the quorum before and after. */}}
+{{- /* The harm of other members of a quorum, as a JSON array. Argument: the quorum before; what comes before the names of values; the quorum after. */}}
 {{- define "kafka-k8s.kafka.voters" -}}
 {{- $old := first . }}
 {{- $new := last . }}
 {{- $from := keys $old.members | sortAlpha }}
 {{- $to := keys $new.members | sortAlpha }}
+{{- $instead := "" }}
+{{- $domain := regexFind "[.]svc[.].*" (get $old.members (first $from)) }}
+{{- if ne (len $from) (len $to) }}
+{{- $instead = printf ". Keep %scontroller.replicaCount at %d. To change it, install a second release and copy the topics" (index . 1) (len $from) }}
+{{- if eq $old.kind "combined mode" }}
+{{- $instead = printf ". Keep %sreplicaCount at %d. Only a release that was installed with %scontroller.enabled=true can change its number of brokers" (index . 1) (len $from) (index . 1) }}
+{{- end }}
+{{- else if not (hasSuffix $domain (get $new.members (first $to))) }}
+{{- $instead = printf ". Keep %sclusterDomain at %s" (index . 1) (trimPrefix ".svc." $domain) }}
+{{- end }}
 {{- if eq (toJson $from) (toJson $to) }}
-{{- list "voters" $old.set (printf "the addresses of the quorum members would change, for example from %s to %s. During the restart, members with old and new addresses could not find each other" (get $old.members (first $from)) (get $new.members (first $to))) | toJson }}
+{{- list "voters" $old.set (printf "the addresses of the quorum members would change, for example from %s to %s. During the restart, members with old and new addresses could not find each other%s" (get $old.members (first $from)) (get $new.members (first $to)) $instead) | toJson }}
 {{- else }}
-{{- list "voters" $old.set (printf "the quorum members would change from ids %s to ids %s. During the restart, two leaders could be elected, and topics could be lost" (join ", " $from) (join ", " $to)) (ternary "" (len $to | printf ":%d") (eq (len $from) (len $to))) | toJson }}
+{{- list "voters" $old.set (printf "the quorum members would change from ids %s to ids %s. During the restart, two leaders could be elected, and topics could be lost%s" (join ", " $from) (join ", " $to) $instead) (ternary "" (len $to | printf ":%d") (eq (len $from) (len $to))) | toJson }}
 {{- end }}
 {{- end }}
 
@@ -305,6 +311,9 @@ themselves. Argument: StatefulSets by name, each with the files of its pods.
 {{- $_ := set $members (regexFind "^[^@]*" .) (regexFind "[^@]*$" . | regexFind "^.*:" | trimSuffix ":") }}
 {{- end }}
 {{- $quorum = dict "kind" (ternary "dedicated controllers" "combined mode" (eq $roles "controller")) "set" $name "members" $members }}
+{{- else if and $roles (not $quorum.kind) }}
+{{- /* Brokers show that there are controllers, even if their StatefulSet was deleted. */}}
+{{- $quorum = dict "kind" "dedicated controllers" "set" "" "members" dict }}
 {{- else if not $quorum.kind }}
 {{- with get $settings "zookeeper.connect" }}
 {{- range regexReplaceAll "/.*" . "" | splitList "," }}
@@ -363,8 +372,6 @@ themselves. Argument: StatefulSets by name, each with the files of its pods.
   "offers" (get $settings "offers" | splitList ";" | compact)
   "uses" (get $settings "uses" | splitList ";" | compact)
   "replicas" .set.spec.replicas
-  "claims-when-scaled" (dig "persistentVolumeClaimRetentionPolicy" "whenScaled" "Retain" .set.spec)
-  "claims-when-deleted" (dig "persistentVolumeClaimRetentionPolicy" "whenDeleted" "Retain" .set.spec)
   "broker" $isBroker
   "controller" (contains "controller" $roles)
   "voters" (get $settings "controller.quorum.voters")
@@ -397,16 +404,6 @@ themselves. Argument: StatefulSets by name, each with the files of its pods.
 {{- end }}
 {{- end }}
 {{- printf "%s on %s" (clean (print "/" (default "" $mount.subPath) "/" (trimPrefix $mount.mountPath $path))) (get $volumes $mount.name | default "the container") }}
-{{- end }}
-
-{{- /* The directory of a static volume, and its node. */}}
-{{- define "kafka-k8s.kafka.directory" -}}
-{{- print "directory " (dig "spec" "hostPath" "path" "" .) (dig "spec" "local" "path" "" .) }}
-{{- range dig "spec" "nodeAffinity" "required" "nodeSelectorTerms" list . }}
-{{- range .matchExpressions }}
-{{- print " on node " (join ", " .values) }}
-{{- end }}
-{{- end }}
 {{- end }}
 
 {{- /* Labels as kubectl takes them, with blanks between them. */}}

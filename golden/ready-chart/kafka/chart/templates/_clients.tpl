@@ -15,6 +15,7 @@ of values; the older names of values in use.
 {{- $next := "" }}
 {{- range $name, $other := $new.ports }}{{ if eq $other $port }}{{ $next = $name }}{{ end }}{{ end }}
 {{- $path := printf "%slisteners.%s" $.values $next }}
+{{- if eq $next "external" }}{{ $path = print $.values "externalAccess" }}{{ end }}
 {{- $outside := get $new.outside $next | default list }}
 {{- $addresses := get $old.outside $listener | default list }}
 {{- $before := include "kafka-k8s.kafka.admitted" (list $.before $port $.namespace) | fromJson }}
@@ -30,10 +31,8 @@ of values; the older names of values in use.
 {{- end }}
 {{- /* Both names at once, with different peers, would be refused. */}}
 {{- $name := printf "listeners.%s.peers" $next }}
+{{- if eq $next "external" }}{{ $name = "externalAccess.peers" }}{{ end }}
 {{- $keep := printf "--set-json '%s%s=%s'" $.values (get $.olderNames $name | default $name) (toJson $peers) }}
-{{- if contains "ZOOKEEPER" $port }}
-{{- $keep = printf "--set %snetworkPolicy.enabled=false" $.values }}
-{{- end }}
 {{- $says = append $says (printf "listener %s would immediately be closed to clients %s. To keep their access, add %s" $listener (join ", and to clients " $lost.words) $keep) }}
 {{- end }}
 {{- $gone := $addresses }}
@@ -47,7 +46,16 @@ of values; the older names of values in use.
 {{- end }}
 {{- end }}
 {{- else }}
-{{- $says = append $says (printf "listener %s would change from %s to %s, so its clients would be cut off. Keep the listener in the description until no client uses it" $listener $port (get $new.ports $listener | default "no listener")) }}
+{{- $other := get $new.ports $listener }}
+{{- $instead := "Keep the listener in the description until no client uses it" }}
+{{- if eq $listener "external" }}
+{{- $keep := ternary "enabled at true" (regexFind "^[0-9]+" $port | print "port at ") (empty $other) }}
+{{- $instead = printf "Keep %sexternalAccess.%s until no client uses the listener" $.values $keep }}
+{{- end }}
+{{- if and $other (ne (hasSuffix "SSL" $port) (hasSuffix "SSL" $other)) }}
+{{- $instead = printf "Keep %stls.enabled at %t until you can change the settings of all clients" $.values (hasSuffix "SSL" $port) }}
+{{- end }}
+{{- $says = append $says (printf "listener %s would change from %s to %s, so its clients would be cut off. %s" $listener $port ($other | default "no listener") $instead) }}
 {{- end }}
 {{- range $says }}
 {{- $refused = append $refused $listener }}
@@ -98,11 +106,6 @@ the users of an installation that was taken over. Argument: the StatefulSet and 
 {{- /* That between brokers of a cluster that was taken over has another name. */}}
 {{- if gt (len $ports) 1 }}
 {{- $ports = omit $ports (get $settings "inter.broker.listener.name" | lower) }}
-{{- end }}
-{{- if $settings.dataDir }}
-{{- range (first .set.spec.template.spec.containers).ports }}
-{{- if hasPrefix "client" .name }}{{ $_ := set $ports .name (printf "%d ZOOKEEPER" (int .containerPort)) }}{{ end }}
-{{- end }}
 {{- end }}
 {{- $outside := dict }}
 {{- range regexFind "advertised[.]listeners=[^\"]*" (get (.files | default dict) "start.sh") | trimPrefix "advertised.listeners=" | splitList "," }}

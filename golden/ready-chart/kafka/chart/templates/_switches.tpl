@@ -75,8 +75,13 @@
 {{- if has (include "kafka-k8s.kafka.valueAt" (list $ $switch)) (list "false" `""`) }}
 {{- range $path := $paths }}
 {{- if ne (include "kafka-k8s.kafka.valueAt" (list $ $path)) (get $defaults $path | toJson) }}
+{{- if hasPrefix "controller." $path }}
+{{ $path }}: has no effect, because there are no dedicated controllers. For the pods that store records, use {{ trimPrefix "controller." $path }} instead. For dedicated controllers, which store only metadata, set controller.enabled to true
+{{- else if eq $path "leavingBrokers" }}
+leavingBrokers: cannot remove brokers that are also the controllers. Set it to 0
+{{- else }}
 {{ $path }}: has no effect without {{ $switch }}. Set {{ $switch }}{{ if hasSuffix ".enabled" $switch }} to true{{ end }}, or remove this value
-{{- if hasPrefix "controller." $path }}. For the pods that store records, use {{ trimPrefix "controller." $path }}{{ end }}
+{{- end }}
 {{- end }}
 {{- end }}
 {{- end }}

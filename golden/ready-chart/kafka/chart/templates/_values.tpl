@@ -1,11 +1,16 @@
 {{- /*
-Completes .Values, once. Each file includes this first, so that all others know today's values only: older names become today's, and
-what is missing gets its default. Helm itself adds no new defaults with --reuse-values. What is wrong is in .valueProblems, and the older
-names that have set a value in .olderNames, by today's. Argument: the root.
+Completes .Values, once. Each file includes this first, so that all others know today's values only, in their plain spelling: older names
+become today's, and what is missing gets its default. Helm itself adds no new defaults with --reuse-values. What is wrong is in
+.valueProblems, refused keys of other charts are in .foreignProblems, and the older names that have set a value in .olderNames, by today's.
+Argument: the root.
 */}}
 {{- define "kafka-k8s.kafka.values" -}}
 {{- if not (hasKey . "valueProblems") }}
 {{- $known := .Files.Get "known-values.yaml" | fromYaml }}
+{{- /* With the values of another chart, templates would fail before checks.yaml can say why. */}}
+{{- if ne (toString $known.digest) "v3a9cdc1cec0a" }}
+{{- fail "1 problem(s)\n  chart kafka: the umbrella chart contains a different chart with the same name, and Helm would mix up their templates. Rename one of the two descriptions. To keep the name of a running cluster, set fullnameOverride." }}
+{{- end }}
 {{- $values := deepCopy .Values }}
 {{- /* Helm removes a null of its user where the chart's own values.yaml has that value, and keeps it with --reuse-values. */}}
 {{- $isOwn := get $values "valuesOf" | default dict | dig "v3a9cdc1cec0a" false }}
@@ -17,19 +22,41 @@ names that have set a value in .olderNames, by today's. Argument: the root.
 {{- /* A section without anything, such as "storage:" above comments, sets nothing. */}}
 {{- $isSet := $isOwn }}
 {{- range splitList "." $path | initial }}
-{{- $isSet = and $isSet (hasKey $section .) }}
-{{- $section = get $section . | default dict }}
+{{- $isSection := kindIs "map" (get $section .) }}
+{{- $isSet = and $isSet $isSection }}
+{{- $section = ternary (get $section .) dict $isSection }}
 {{- end }}
 {{- $key := splitList "." $path | last }}
 {{- if not (hasKey $section $key) }}
 {{- if $isSet }}{{ $nulls = append $nulls $path }}{{ end }}
 {{- else if kindIs "invalid" (get $section $key) }}
 {{- $nulls = append $nulls $path }}
-{{- else }}
+{{- $_ := unset $section $key }}
+{{- else if not (and (has $path (list "config" "superUsers")) (kindIs "string" (get $section $key))) }}
 {{- $_ := get $section $key | set $given $path }}
-{{- end }}
 {{- $_ := unset $section $key }}
 {{- end }}
+{{- end }}
+{{- /* What is left are keys of other charts, and their texts where this chart has a map or a list. Keys with x- only contain anchors. */}}
+{{- $type := get $values "service" | default dict | dig "type" "" }}
+{{- $foreign := dict }}
+{{- range $key, $value := $values }}
+{{- if has $key (splitList " " $known.otherCharts.atTop) }}
+{{- $_ := set $foreign $key $value }}
+{{- end }}
+{{- if or (hasKey $foreign $key) (hasPrefix "x-" $key) }}{{ $_ := unset $values $key }}{{ end }}
+{{- end }}
+{{- with $type }}
+{{- $_ := dict "type" . | set $values "service" }}
+{{- $_ := unset $foreign.service "type" }}
+{{- end }}
+{{- range $key := splitList " " $known.otherCharts.inConfig }}
+{{- if and (kindIs "map" $given.config) (hasKey $given.config $key) }}
+{{- $_ := get $given.config $key | set $foreign (print "config." $key) }}
+{{- $_ := unset $given.config $key }}
+{{- end }}
+{{- end }}
+{{- include "kafka-k8s.kafka.spell" (list $given $known.types) }}
 {{- /* In a map, null removes an entry that another file of values has. */}}
 {{- range $entries := $given }}
 {{- range $key, $value := ternary $entries dict (kindIs "map" $entries) }}
@@ -37,7 +64,6 @@ names that have set a value in .olderNames, by today's. Argument: the root.
 {{- end }}
 {{- end }}
 {{- /* Clients of a bootstrap service that is published come from anywhere, unless peers are named. */}}
-{{- $type := get $values "service" | default dict | dig "type" "" }}
 {{- if and (has $type (list "NodePort" "LoadBalancer")) (not (hasKey $given "networkPolicy.clientPeers")) }}
 {{- range $path := $known.openIfPublished }}
 {{- if or (not (hasKey $given $path)) (eq (get $given $path | toJson) (get $known.defaults $path | toJson)) }}
@@ -91,6 +117,13 @@ names that have set a value in .olderNames, by today's. Argument: the root.
 {{- end }}
 {{- end }}
 {{- $_ := set . "Values" $values }}
+{{- $state := merge dict $known.otherCharts.fixed }}
+{{- range $layer := list $known.defaults $given }}
+{{- range $path, $value := $layer }}{{ $_ := set $state $path $value }}{{ end }}
+{{- end }}
+{{- range $key, $value := $values.config }}{{ $_ := set $state (print "config." $key) $value }}{{ end }}
+{{- $answers := include "kafka-k8s.kafka.foreign" (list "" $foreign $known.otherCharts.rows $state) }}
+{{- $_ := print $answers (include "kafka-k8s.kafka.sameNames" .) | splitList "\n" | compact | uniq | set . "foreignProblems" }}
 {{- $_ := set . "valueProblems" $problems }}
 {{- $_ := set . "olderNames" $olderNames }}
 {{- end }}

@@ -1,13 +1,16 @@
 {{ include "kafka-k8s.kafka.values" . -}}
 {{- /* Renders nothing, but stops Helm with all problems. */}}
-{{- define "kafka-k8s.kafka.digest" }}42178e1ce013{{ end }}
-{{- if ne (include "kafka-k8s.kafka.digest" .) "42178e1ce013" }}
+{{- define "kafka-k8s.kafka.digest" }}30d8c235c92a{{ end }}
+{{- if ne (include "kafka-k8s.kafka.digest" .) "30d8c235c92a" }}
 {{- fail "1 problem(s)\n  chart kafka: the umbrella chart contains a different chart with the same name, and Helm would mix up their templates. Rename one of the two descriptions. To keep the name of a running cluster, set fullnameOverride." }}
 {{- end }}
-{{- $problems := include "kafka-k8s.kafka.problems" . | splitList "\n" | compact }}
-{{- if .Release.IsUpgrade }}
+{{- $problems := include "kafka-k8s.kafka.problems" . | splitList "\n" | compact | concat .foreignProblems }}
+{{- /* Defaults stand in for refused keys of other charts: a comparison would report changes that nobody asked for. */}}
+{{- if and .Release.IsUpgrade (not .foreignProblems) }}
 {{- $problems = include "kafka-k8s.kafka.upgrade" . | fromJsonArray | concat $problems }}
+{{- $problems = concat (.forgottenValues | default list) $problems | uniq }}
 {{- end }}
 {{- with $problems }}
-{{- fail (printf "%d problem(s)\n  %s." (len .) (join ".\n  " .)) }}
+{{- $subchart := ternary "" (include "kafka-k8s.kafka.valuesPath" $ | trimSuffix "." | printf "%s: ") $.Chart.IsRoot }}
+{{- fail (printf "%s%d problem(s)\n  %s." $subchart (len .) (join ".\n  " .)) }}
 {{- end }}

@@ -307,9 +307,6 @@ spec:
       resources:
         requests:
           storage: {{ .Values.controller.storage.size }}
-      {{- /* StorageClass */}}
-      {{- if include "kafka-k8s.kafka.storageClass" (list . .Values.controller.storage) }}
       storageClassName: {{ include "kafka-k8s.kafka.storageClass" (list . .Values.controller.storage) | quote }}
-      {{- end }}
   {{- end }}
 {{- end }}

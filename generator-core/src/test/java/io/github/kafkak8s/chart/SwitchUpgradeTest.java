@@ -82,6 +82,11 @@ class SwitchUpgradeTest {
     }
 
     @Test
+    void theQuestionPrecedesProblemsOfValues() throws IOException {
+        assertThat(problems(TLS, "tls.issuer: other")).first().asString().startsWith(QUESTION);
+    }
+
+    @Test
     void deliberateReductionsPass() throws IOException {
         String large = "resources.limits.memory: 8Gi, resources.requests.cpu: '2'";
 

@@ -65,7 +65,7 @@ class ValuesPageTest {
 
     /** Values of one image are those of all, and so are values of one kind of pods. */
     private static String general(String path) {
-        return path.replaceFirst("^(controller|zookeeper)\\.", "")
+        return path.replaceFirst("^(controller|zookeeper)\\.(?!enabled)", "")
                 .replaceFirst("^.+\\.image\\.", "image.")
                 .replaceFirst("^(listeners|companions)\\.[^.]+", "$1.NAME");
     }

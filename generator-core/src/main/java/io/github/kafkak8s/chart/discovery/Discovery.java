@@ -71,10 +71,12 @@ public final class Discovery<M> {
                 points,
                 expressions,
                 conditions,
-                derived.stream()
-                        .filter(row -> row.use() == Use.FALLBACK)
-                        .map(Derived::helm)
-                        .collect(Collectors.toSet()));
+                new Scope.Ranks(
+                        lenses.stream().filter(Lens::isSwitch).map(Lens::helm).collect(Collectors.toSet()),
+                        derived.stream()
+                                .filter(row -> row.use() == Use.FALLBACK)
+                                .map(Derived::helm)
+                                .collect(Collectors.toSet())));
         this.namedValues = new NamedValues(this.named, always);
     }
 

@@ -24,7 +24,7 @@ import java.util.function.Predicate;
  * expressions in it, a guard around an entry, an item or a line, or a range over a collection.
  */
 final class Explainer {
-    /** How many conditions may follow each other with {@code else if}. Longer chains could explain anything by chance. */
+    /** How many conditions may follow each other with {@code else if}. */
     private static final int LONGEST_CHAIN = 3;
 
     private final NamedValues named;
@@ -205,14 +205,16 @@ final class Explainer {
         if (found.isEmpty() && inText) {
             found = JoinedItems.explain(new Explainer(named, probeNames), scope, values, path);
         }
-        return found.or(() -> either(scope, values, path, LONGEST_CHAIN)).orElseThrow(() -> {
-            int other = 1;
-            while (values[other].equals(values[0])) {
-                other++;
-            }
-            return new Unexplained(List.of(path + " changes, and no value explains it: " + values[0] + " "
-                    + name(scope, 0) + ", " + values[other] + " " + name(scope, other)));
-        });
+        return found.or(() -> either(scope, values, path, 2))
+                .or(() -> either(scope, values, path, LONGEST_CHAIN))
+                .orElseThrow(() -> {
+                    int other = 1;
+                    while (values[other].equals(values[0])) {
+                        other++;
+                    }
+                    return new Unexplained(List.of(path + " changes, and no value explains it: " + values[0] + " "
+                            + name(scope, 0) + ", " + values[other] + " " + name(scope, other)));
+                });
     }
 
     /** One explanation where a condition holds and another one elsewhere, which may depend on further conditions. */
@@ -221,7 +223,7 @@ final class Explainer {
         List<TemplateNode> found = new ArrayList<>();
         Optional<Unexplained> ambiguous = Optional.empty();
         // With two plain sides, a negation would only find the same again.
-        for (Condition condition : depth == 1 ? scope.positive() : scope.literals()) {
+        for (Condition condition : depth == 1 ? scope.positive() : scope.ofSwitches()) {
             try {
                 Optional<TemplateNode> then = side(scope, values, condition, path, 1);
                 Optional<TemplateNode> otherwise =

@@ -19,14 +19,21 @@ final class Scope {
     private final List<Point> points;
     private final List<Expression> expressions;
     private final List<Condition> conditions;
-    /** Expressions whose conditions count only where no other condition fits. */
-    private final Set<String> fallbacks;
+    private final Ranks ranks;
 
     private List<Expression> varying;
     private List<Condition> literals;
 
-    Scope(List<Point> points, List<Expression> expressions, List<Condition> conditions, Set<String> fallbacks) {
-        this.fallbacks = fallbacks;
+    /**
+     * Expressions whose conditions are special.
+     *
+     * @param switches these may follow each other with {@code else if}; among all conditions, some chain would fit by chance
+     * @param fallbacks these count only where no other condition fits
+     */
+    record Ranks(Set<String> switches, Set<String> fallbacks) {}
+
+    Scope(List<Point> points, List<Expression> expressions, List<Condition> conditions, Ranks ranks) {
+        this.ranks = ranks;
         this.points = points;
         this.expressions = expressions;
         this.conditions = conditions;
@@ -68,7 +75,7 @@ final class Scope {
     /** Of conditions that all fit, those that need no fallback, if there are any. */
     List<Condition> preferred(List<Condition> fitting) {
         List<Condition> direct = fitting.stream()
-                .filter(condition -> Collections.disjoint(condition.about(), fallbacks))
+                .filter(condition -> Collections.disjoint(condition.about(), ranks.fallbacks()))
                 .toList();
         return direct.isEmpty() ? fitting : direct;
     }
@@ -142,11 +149,18 @@ final class Scope {
         return literals().subList(0, literals().size() / 2);
     }
 
+    /** The literals that are about switches. */
+    List<Condition> ofSwitches() {
+        return literals().stream()
+                .filter(literal -> ranks.switches().containsAll(literal.about()))
+                .toList();
+    }
+
     /** The chosen points. */
     Scope where(BitSet chosen) {
         return chosen.cardinality() == points.size()
                 ? this
-                : new Scope(chosen.stream().mapToObj(points::get).toList(), expressions, conditions, fallbacks);
+                : new Scope(chosen.stream().mapToObj(points::get).toList(), expressions, conditions, ranks);
     }
 
     /** Other points with more expressions: the inside of a range, which hides the dot and equal names of an outer one. */
@@ -157,7 +171,7 @@ final class Scope {
         expressions.stream()
                 .filter(expression -> !expression.isElement() || !hidden.contains(expression.helm()))
                 .forEach(all::add);
-        return new Scope(elements, all, conditions, fallbacks);
+        return new Scope(elements, all, conditions, ranks);
     }
 
     /** The points at which a condition holds. */

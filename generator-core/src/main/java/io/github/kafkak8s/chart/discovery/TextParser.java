@@ -1,9 +1,9 @@
 package io.github.kafkak8s.chart.discovery;
 
-import java.util.BitSet;
 import io.github.kafkak8s.chart.template.Expression;
 import java.nio.IntBuffer;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;

@@ -3,6 +3,7 @@ package io.github.kafkak8s.chart.values;
 import io.github.kafkak8s.chart.template.Type;
 import io.github.kafkak8s.chart.values.schema.ConfigSchema;
 import io.github.kafkak8s.chart.values.schema.Schemas;
+import io.github.kafkak8s.chart.values.trees.ConfigProbes;
 import io.github.kafkak8s.chart.values.trees.Topics;
 import io.github.kafkak8s.check.provisioning.TopicRules;
 import io.github.kafkak8s.config.EffectiveConfig;

@@ -3,8 +3,10 @@ package io.github.kafkak8s.chart.discovery;
 import static io.github.kafkak8s.chart.discovery.Toys.fields;
 import static io.github.kafkak8s.chart.discovery.Toys.template;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
@@ -58,7 +60,7 @@ class SwitchedLinesTest {
 
     @Test
     void aThirdExplanationIsAnElseIf() {
-        assertThat(template(toy -> fields("a", toy.on() ? 1L : toy.tls() ? 2L : 3L), Toys.ON, Toys.TLS))
+        assertThat(template(toy -> fields("a", toy.on() ? 1L : toy.tls() ? 2L : 3L), asSwitch(Toys.ON), Toys.TLS))
                 .isEqualTo("""
                 {{- /* Switch */}}
                 {{- if .Values.on }}
@@ -69,6 +71,25 @@ class SwitchedLinesTest {
                 a: 3
                 {{- end }}
                 """);
+    }
+
+    /** Among a hundred values, some chain of conditions would fit a few probes by chance. */
+    @Test
+    void onlySwitchesBeginAChain() {
+        assertThatThrownBy(() -> template(toy -> fields("a", toy.on() ? 1L : toy.tls() ? 2L : 3L), Toys.ON, Toys.TLS))
+                .hasMessageContaining("no value explains it");
+    }
+
+    private static Lens<Toy> asSwitch(Lens<Toy> lens) {
+        return new Lens<>(
+                lens.helm(),
+                lens.says(),
+                lens.type(),
+                lens.standard(),
+                lens.set(),
+                lens.probes(),
+                true,
+                Optional.empty());
     }
 
     @Test

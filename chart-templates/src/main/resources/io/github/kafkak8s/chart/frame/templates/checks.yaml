@@ -8,6 +8,9 @@
 {{- /* Defaults stand in for refused keys of other charts: a comparison would report changes that nobody asked for. */}}
 {{- if and .Release.IsUpgrade (not .foreignProblems) }}
 {{- $problems = include "[= prefix =].upgrade" . | fromJsonArray | concat $problems }}
+[% if guard.switches() %]
+{{- $problems = concat (.forgottenValues | default list) $problems | uniq }}
+[% endif %]
 {{- end }}
 {{- with $problems }}
 {{- $subchart := ternary "" (include "[= prefix =].valuesPath" $ | trimSuffix "." | printf "%s: ") $.Chart.IsRoot }}

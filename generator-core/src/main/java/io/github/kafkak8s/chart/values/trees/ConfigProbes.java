@@ -1,4 +1,4 @@
-package io.github.kafkak8s.chart.values;
+package io.github.kafkak8s.chart.values.trees;
 
 import io.github.kafkak8s.config.EffectiveConfig;
 import io.github.kafkak8s.config.ServerProperties;
@@ -11,12 +11,13 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** Broker settings to try: all keys that have a place of their own or in a pool, and the factors without the minima, which follow. */
-final class ConfigProbes {
+public final class ConfigProbes {
     private static final List<String> INHERITED = List.of("rsm.config.probe", "rsm.config.second.probe");
 
     private ConfigProbes() {}
 
-    static List<Map<String, String>> of(KafkaCluster cluster) {
+    /** The settings to try for a description. */
+    public static List<Map<String, String>> of(KafkaCluster cluster) {
         Map<String, String> all = new TreeMap<>();
         int number = 11;
         for (String key : ServerProperties.PLACED) {

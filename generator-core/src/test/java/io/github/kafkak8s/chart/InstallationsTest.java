@@ -1,0 +1,52 @@
+package io.github.kafkak8s.chart;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.kafkak8s.chart.values.trees.Trees;
+import io.github.kafkak8s.yaml.Yaml;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What people set in other Kafka charts can be said in one values file for the ready-made chart. */
+class InstallationsTest {
+    @TempDir
+    Path folder;
+
+    @Test
+    void theReadyMadeChartRendersTheirSettings() throws IOException {
+        ChartFolder chart = ChartFolder.of("ready-chart", folder);
+        int said = 0;
+        int otherwise = 0;
+        int missing = 0;
+
+        for (Map<String, Object> installation : installations()) {
+            HelmRun.Outcome outcome = chart.render("kafka", "kafka", Yaml.write(installation.get("values")));
+            assertThat(outcome.refusal()).as("%s", installation.get("name")).isEmpty();
+            for (String kind : List.of("said", "otherwise")) {
+                Trees.textsAt(installation, kind)
+                        .forEach((setting, text) -> assertThat(outcome.yaml().contains(text))
+                                .as("%s, %s: %s", installation.get("name"), setting, text)
+                                .isTrue());
+            }
+            said += Trees.textsAt(installation, "said").size();
+            otherwise += Trees.textsAt(installation, "otherwise").size();
+            missing += ((List<?>) installation.getOrDefault("missing", List.of())).size();
+        }
+
+        System.out.println(
+                "installations: " + said + " settings said, " + otherwise + " in another way, " + missing + " missing");
+    }
+
+    private static List<Map<String, Object>> installations() throws IOException {
+        try (InputStream file = InstallationsTest.class.getResourceAsStream("/other-charts/installations.yaml")) {
+            return Trees.maps(Yaml.readAll(new String(file.readAllBytes(), StandardCharsets.UTF_8))
+                    .get(0));
+        }
+    }
+}

@@ -1,0 +1,146 @@
+package io.github.kafkak8s.chart;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.kafkak8s.chart.values.ChartValues;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What the ready-made chart says about its switches. {@link ParityTest} compares what it renders. */
+class SwitchValuesTest {
+    private static final String READY = "ready-chart";
+    private static final String TLS = "tls: {enabled: true, issuer: ca}";
+
+    @TempDir
+    static Path folder;
+
+    private static ChartFolder chart;
+    private static ChartFolder withNotes;
+
+    @BeforeAll
+    static void writeCharts() throws IOException {
+        chart = ChartFolder.of(READY, folder).withoutSchema();
+        // Helm's library renders neither the notes nor hooks.
+        Map<String, String> files = new TreeMap<>(ChartFolder.files(READY));
+        files.put(
+                "templates/notes.yaml", "notes: {{ include (print .Template.BasePath \"/NOTES.txt\") . | toJson }}\n");
+        files.remove("values.schema.json");
+        withNotes = ChartFolder.of(files, folder.resolve("notes")).withHooks();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            replicaCount: 4 | replicaCount: 4 is not a useful size for a quorum
+            controller: {enabled: true, replicaCount: 2} | controller.replicaCount: 2 is even
+            controller: {storage: {size: 500Gi}} | For the pods that store records, use storage.size instead
+            leavingBrokers: 1 | leavingBrokers: cannot remove brokers that are also the controllers
+            metrics: {podMonitor: {enabled: true}} | metrics.podMonitor.enabled: has no effect without metrics.enabled
+            metrics: {enabled: true, existingConfigMap: a, dashboard: {enabled: true}} | metrics.existingConfigMap: replaces the chart's rules
+            tls: {issuer: ca} | tls.issuer: has no effect without tls.enabled. Set tls.enabled to true
+            users: [{name: a, owns: [a]}] | users: has no effect without tls.enabled
+            tls: {enabled: true} | tls.enabled: needs a certificate
+            tls: {enabled: true, existingSecret: own} | tls.subject: is empty
+            TLS, users: [{name: a, consumes: [orders]}] | users[a].consumes: orders is not in the value topics
+            TLS, users: [{name: a, owns: [a]}], superUsers: [a] | users[a]: is also listed in superUsers
+            TLS, config: {super.users: "User:a"} | config.super.users: is set by the chart while tls.enabled is true
+            config: {ssl.cipher.suites: a} | config.ssl.cipher.suites: has no effect without TLS
+            externalAccess: {enabled: true, domain: example.com} | externalAccess.enabled: without TLS, anyone who reaches the port
+            TLS, externalAccess: {enabled: true} | externalAccess.domain: is empty
+            TLS, externalAccess: {enabled: true, type: NodePort} | externalAccess.host: is empty, but with TLS
+            TLS, externalAccess: {enabled: true, type: Addresses, addresses: ["a:1"]} | has 1 address(es) for 3 broker(s)
+            TLS, externalAccess: {enabled: true, domain: example.com, port: 9092} | externalAccess.port: 9092 is already a port
+            """)
+    void valuesThatDoNotFitAreRefused(String values, String problem) throws IOException {
+        assertThat(render(chart, values).refusal()).contains(problem);
+    }
+
+    @Test
+    void theNotesAndTheTestFollowTheSwitches() throws IOException {
+        String open = render(withNotes, "").yaml();
+        String closed = render(
+                        withNotes,
+                        "TLS, users: [{name: shop, owns: [a]}], controller: {enabled: true}, storage: {persistent: false},"
+                                + " externalAccess: {enabled: true, type: NodePort, host: nodes.example.com}")
+                .yaml();
+
+        assertThat(open)
+                .contains(
+                        "(listener client: PLAINTEXT)",
+                        "localhost:9091 --create",
+                        "the size for a laptop",
+                        "delete pvc")
+                .doesNotContain("SASL_SSL", "admin.properties", "listener external", "statefulset/orders-controller");
+        assertThat(closed)
+                .contains(
+                        "(listener client: SASL_SSL)",
+                        "nodes.example.com:30010   (listener external: SASL_SSL)",
+                        "The Secret shop-kafka-credentials has the password",
+                        "localhost:9191 --command-config",
+                        "\"$BOOTSTRAP\" --command-config",
+                        "statefulset/orders-controller",
+                        "Records are stored in emptyDir volumes")
+                .doesNotContain("PLAINTEXT", "delete pvc");
+    }
+
+    @Test
+    void theProductionValuesInThePackageAreValid() throws IOException {
+        String values = ChartFolder.files(READY).get("values-production.yaml");
+        String uncommented = values.replaceAll("(?m)^# (?=[a-z]+:|  )", "");
+        ChartFolder whole = ChartFolder.of(READY, folder);
+
+        assertThat(whole.render("orders", "shop", values).yaml()).contains("orders-controller", "8Gi", "100Gi");
+        assertThat(whole.render("orders", "shop", uncommented).yaml())
+                .contains("kind: PodMonitor", "shop-kafka-credentials");
+    }
+
+    @Test
+    void chartsWithoutSwitchesKeepWhatTheirDescriptionFixed() {
+        assertThat(ChartValues.paths(ChartValues.all(ChartBases.all().get("laptop"))))
+                .doesNotContain(
+                        "tls.enabled",
+                        "controller.enabled",
+                        "externalAccess.enabled",
+                        "metrics.enabled",
+                        "storage.persistent");
+        assertThat(ChartFolder.files("kraft-production"))
+                .doesNotContainKeys("templates/_switches.tpl", "templates/_users.tpl", "values-production.yaml");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            {matchLabels: {app: kafka}} | true | false
+            {matchExpressions: [{key: app, operator: In, values: [kafka]}]} | true | false
+            {matchLabels: {app: search}} | false | true
+            {matchLabels: {app.kubernetes.io/name: kafka}} | false | false
+            {matchExpressions: [{key: app.kubernetes.io/name, operator: Exists}, {key: app, operator: NotIn, values: [kafka]}]} | false | false
+            """)
+    void anAntiAffinityThatMissesTheBrokersIsNamed(String selector, boolean isRefused, boolean warns)
+            throws IOException {
+        String affinity =
+                "affinity: {podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{topologyKey: a, labelSelector: "
+                        + selector + "}]}}";
+
+        HelmRun.Outcome outcome = render(withNotes, affinity);
+
+        assertThat(outcome.refusal().contains("selects none of the broker pods"))
+                .isEqualTo(isRefused);
+        assertThat(outcome.yaml().contains("so broker pods can share a node")).isEqualTo(warns);
+        if (isRefused) {
+            assertThat(render(chart, affinity + ", podAntiAffinity: none").refusal())
+                    .isEmpty();
+            assertThat(render(chart, affinity + ", podLabels: {app: kafka}").refusal())
+                    .isEmpty();
+        }
+    }
+
+    private static HelmRun.Outcome render(ChartFolder with, String values) throws IOException {
+        return with.render("orders", "shop", "{" + values.replace("TLS,", TLS + ",") + "}");
+    }
+}
