@@ -13,7 +13,11 @@ final class Records {
 
     /** Reads all, notes what was found, and fails if a record is lost or doubled. */
     void check(Topic topic) {
-        Tally tally = topic.read();
+        check(topic.read());
+    }
+
+    /** Notes what another client found, and fails if a record is lost or doubled. */
+    void check(Tally tally) {
         sum = Optional.of(sum.map(tally::plus).orElse(tally));
         assertThat(tally.lost()).as("lost records of " + tally.written()).isZero();
         assertThat(tally.doubled()).as("doubled records of " + tally.read()).isZero();

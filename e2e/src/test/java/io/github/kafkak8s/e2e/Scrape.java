@@ -37,10 +37,19 @@ final class Scrape {
         Map<String, String> promised = promised(answering);
         assertThat(promised).as("metrics of %s in %s", answering, PROMISE).isNotEmpty();
         for (int ordinal : IntStream.range(0, pods.getSpec().getReplicas()).toArray()) {
-            String host = pods.getMetadata().getName() + "-" + ordinal + "."
-                    + pods.getSpec().getServiceName();
+            String host = host(ordinal);
             assertThat(types(host)).as("metrics of %s", host).containsAllEntriesOf(promised);
         }
+    }
+
+    /** The names of the metrics that one pod exports. */
+    Set<String> names(int ordinal) {
+        return types(host(ordinal)).keySet();
+    }
+
+    private String host(int ordinal) {
+        return pods.getMetadata().getName() + "-" + ordinal + "."
+                + pods.getSpec().getServiceName();
     }
 
     /** What a pod answers: the type of each metric that has a value. */

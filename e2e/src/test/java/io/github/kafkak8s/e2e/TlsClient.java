@@ -23,6 +23,11 @@ record TlsClient(UnaryOperator<String> run, String ca) {
                         + name + "\" password=\"" + password + "\";\n");
     }
 
+    /** Properties of a client that trusts the CA, but does not log in: the name of their file. */
+    String withoutLogin() {
+        return properties("SSL", "");
+    }
+
     /** Properties of a certificate: the name of their file. */
     String certificate(Map<String, String> secret) {
         String store = file(secret.get("tls.key") + secret.get("tls.crt"));

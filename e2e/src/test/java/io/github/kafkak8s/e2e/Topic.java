@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
@@ -44,6 +45,13 @@ final class Topic {
         return topic;
     }
 
+    /** Creates it on chosen brokers. Each entry lists the replicas of one partition, such as {@code 3:4}. */
+    static Topic assign(KafkaClient client, String name, List<String> replicas) {
+        client.tool(
+                "kafka-topics.sh", "--create --topic " + name + " --replica-assignment " + String.join(",", replicas));
+        return new Topic(client, name, replicas.size());
+    }
+
     /** Writes {@code count} records {@code round-1}, {@code round-2} …, each acknowledged by all replicas in sync. */
     void produce(String round, int count) {
         client.run("awk 'BEGIN { for (i = 1; i <= " + count + "; i++) print \"" + round + "-\" i }' >"
@@ -61,9 +69,17 @@ final class Topic {
 
     /** Reads every record from the first to the last, and compares. */
     Tally read() {
+        return read(arguments -> client.tool("kafka-console-consumer.sh", arguments));
+    }
+
+    /**
+     * Reads every record with another client, and compares.
+     *
+     * @param consumer runs {@code kafka-console-consumer.sh} with these arguments, and returns its output
+     */
+    Tally read(UnaryOperator<String> consumer) {
         int size = size();
-        List<String> read = client.tool(
-                        "kafka-console-consumer.sh",
+        List<String> read = consumer.apply(
                         "--topic " + name + " --from-beginning --max-messages " + size + " --timeout-ms 60000")
                 .lines()
                 .toList();
