@@ -240,7 +240,7 @@ tls:
 # entry has a name, and lists topics under produces, consumes, describes or owns. A * at the end makes
 # a prefix. An entry can also have groups, transactionalIds, secret (another name for the Secret), and
 # passwordSecret (an existing Secret with the key password). If you remove an entry, the Job deletes
-# the user.
+# the user. For that, topics or users must still have an entry.
 users: []
 
 # Users with full access, regardless of ACLs. Each entry is a certificate subject, such as CN=ops, or

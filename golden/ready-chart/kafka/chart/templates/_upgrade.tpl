@@ -72,6 +72,15 @@ Argument: the root.
 {{- end }}
 {{- /* For NOTES.txt. */}}
 {{- $_ := include "kafka-k8s.kafka.restarts" (dict "before" $before "after" $after) | set . "restarts" }}
+{{- $users := include "kafka-k8s.kafka.users" . | fromJson }}
+{{- $removed := list }}
+{{- range $user, $file := (include "kafka-k8s.kafka.fullname" . | printf "%s-applications" | lookup "v1" "ConfigMap" .Release.Namespace).data }}
+{{- if not (or (hasKey $users $user) (contains "." $user)) }}{{ $removed = append $removed $user }}{{ end }}
+{{- end }}
+{{- $_ := set . "removedUsers" $removed }}
+{{- with printf "%s-broker" (include "kafka-k8s.kafka.fullname" .) | get $before }}
+{{- $_ := lt (int .set.spec.replicas) (int $.Values.replicaCount) | set $ "addsBrokers" }}
+{{- end }}
 {{- include "kafka-k8s.kafka.changes" (dict "before" $before "after" $after "emptied" (include "kafka-k8s.kafka.emptied" . | fromJson) "root" .) }}
 {{- end }}
 

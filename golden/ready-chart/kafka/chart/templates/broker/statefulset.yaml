@@ -181,8 +181,8 @@ spec:
         {{- end }}
         {{- /* Own rules of the JMX exporter */}}
         {{- if .Values.metrics.existingConfigMap }}
-        - name: jmx-exporter-config
-          mountPath: /etc/jmx-exporter-config
+        - name: kafka-k8s-jmx-rules
+          mountPath: /etc/kafka-k8s-jmx-rules
           readOnly: true
         {{- end }}
         - name: image-volumes
@@ -276,7 +276,7 @@ spec:
       {{- end }}
       {{- /* Own rules of the JMX exporter */}}
       {{- if .Values.metrics.existingConfigMap }}
-      - name: jmx-exporter-config
+      - name: kafka-k8s-jmx-rules
         configMap:
           name: {{ .Values.metrics.existingConfigMap | quote }}
       {{- end }}

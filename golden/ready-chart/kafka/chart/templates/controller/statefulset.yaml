@@ -140,8 +140,8 @@ spec:
         {{- end }}
         {{- /* Own rules of the JMX exporter */}}
         {{- if .Values.metrics.existingConfigMap }}
-        - name: jmx-exporter-config
-          mountPath: /etc/jmx-exporter-config
+        - name: kafka-k8s-jmx-rules
+          mountPath: /etc/kafka-k8s-jmx-rules
           readOnly: true
         {{- end }}
         - name: image-volumes
@@ -276,7 +276,7 @@ spec:
       {{- end }}
       {{- /* Own rules of the JMX exporter */}}
       {{- if .Values.metrics.existingConfigMap }}
-      - name: jmx-exporter-config
+      - name: kafka-k8s-jmx-rules
         configMap:
           name: {{ .Values.metrics.existingConfigMap | quote }}
       {{- end }}
@@ -307,6 +307,9 @@ spec:
       resources:
         requests:
           storage: {{ .Values.controller.storage.size }}
+      {{- /* StorageClass */}}
+      {{- if include "kafka-k8s.kafka.storageClass" (list . .Values.controller.storage) }}
       storageClassName: {{ include "kafka-k8s.kafka.storageClass" (list . .Values.controller.storage) | quote }}
+      {{- end }}
   {{- end }}
 {{- end }}

@@ -56,12 +56,6 @@ final class MetricsRules {
         problems.addIf(
                 monitoring.hasAlerts() || monitoring.hasDashboard() || monitoring.detail() != Monitoring.Detail.BROKER,
                 "replaces the generated rules, which alerts(), dashboard() and detail(…) need. Remove it, or remove these options.");
-        problems.addIf(
-                layout.podSets().stream()
-                        .flatMap(podSet -> podSet.group().pods().additions().volumes().stream())
-                        .anyMatch(volume -> volume.name().equals(JmxExporter.OWN_CONFIG)),
-                "needs a volume named " + JmxExporter.OWN_CONFIG
-                        + ", but the pods already have one. Rename your volume.");
     }
 
     private static void port(Layout layout, Problems problems, int port) {

@@ -24,10 +24,8 @@ public final class JmxExporter {
     /** Where the init container sees the volume: below /opt, its pattern could find the copy that it made before. */
     private static final String COPY_DIR = "/" + PodNames.JMX_EXPORTER;
 
-    /** The volume with the configuration of users, and where it is mounted. */
-    public static final String OWN_CONFIG = PodNames.JMX_EXPORTER + "-config";
-
-    static final String OWN_CONFIG_DIR = "/etc/" + OWN_CONFIG;
+    /** Where the exporter's configuration of users is mounted. */
+    static final String OWN_CONFIG_DIR = "/etc/" + PodNames.JMX_RULES;
 
     private JmxExporter() {}
 
@@ -58,7 +56,7 @@ public final class JmxExporter {
         Additions pod = cluster.metrics() instanceof Metrics.JmxSidecar sidecar
                 ? sidecar(cluster, sidecar)
                 : agent((Metrics.JavaAgent) cluster.metrics(), own.isPresent());
-        return own.map(name -> pod.volume(PodVolume.configMap(OWN_CONFIG, name)))
+        return own.map(name -> pod.volume(PodVolume.configMap(PodNames.JMX_RULES, name)))
                 .orElse(pod);
     }
 
@@ -83,7 +81,7 @@ public final class JmxExporter {
                 .mount(PodNames.TMP_METRICS, "/tmp");
         boolean hasOwnConfig = cluster.monitoring().exporterConfig().isPresent();
         return Additions.none()
-                .container(hasOwnConfig ? container.mountReadOnly(OWN_CONFIG, OWN_CONFIG_DIR) : container)
+                .container(hasOwnConfig ? container.mountReadOnly(PodNames.JMX_RULES, OWN_CONFIG_DIR) : container)
                 .volume(PodVolume.emptyDir(PodNames.TMP_METRICS, Size.mebibytes(16)));
     }
 
@@ -99,7 +97,7 @@ public final class JmxExporter {
                 .volume(PodVolume.emptyDir(PodNames.JMX_EXPORTER, Size.mebibytes(64)))
                 .mount(new Mount(PodNames.JMX_EXPORTER, AGENT_DIR, false))
                 .port(new NamedPort(Port.METRICS, agent.port()));
-        return hasOwnConfig ? pod.mount(new Mount(OWN_CONFIG, OWN_CONFIG_DIR, true)) : pod;
+        return hasOwnConfig ? pod.mount(new Mount(PodNames.JMX_RULES, OWN_CONFIG_DIR, true)) : pod;
     }
 
     private static String copy(String jar) {

@@ -13,6 +13,9 @@ public final class PodNames {
 
     public static final String COPY_JMX_EXPORTER = "copy-jmx-exporter";
 
+    /** The volume with the exporter's configuration of users. Its prefix keeps it apart from the volumes that they have named. */
+    public static final String JMX_RULES = "kafka-k8s-jmx-rules";
+
     /** The container that asks for the zone of the node, and the volume with its token. */
     public static final String ZONE = "zone";
 
@@ -45,6 +48,7 @@ public final class PodNames {
             TMP_METRICS,
             TLS + "(-[a-z0-9]+)?",
             IMAGE_VOLUMES,
+            JMX_RULES,
             JMX_EXPORTER));
 
     private PodNames() {}

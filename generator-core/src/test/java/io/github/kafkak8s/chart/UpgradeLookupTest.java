@@ -108,6 +108,41 @@ class UpgradeLookupTest {
                 .isEqualTo(mayGo);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            users: [{name: a, owns: [a]}] | This upgrade deletes these users, so their clients can no longer log in: b
+            users: [] | Warning: these users can still log in, because no Job runs without topics and users: a, b
+            replicaCount: 5 | This upgrade adds brokers. As soon as they hold replicas, do not undo it with helm rollback
+            """)
+    void theNotesSayWhatTheUpgradeDoesToUsersAndBrokers(String values, String note) throws IOException {
+        Combination running = SwitchPositions.set(
+                Combination.defaults(ChartBases.all().get("ready-chart")),
+                Map.of(
+                        "controller.enabled",
+                        true,
+                        "tls.enabled",
+                        true,
+                        "tls.issuer",
+                        "ca",
+                        "users",
+                        List.of(Map.of("name", "a", "owns", List.of("a")), Map.of("name", "b", "owns", List.of("b")))));
+        Map<String, String> files = KnownObjects.in(
+                ChartFolder.files("ready-chart"),
+                ClusterResources.of(running.cluster()).objects());
+        files.put("templates/checks.yaml", files.get("templates/checks.yaml") + """
+                {{- $_ := include "kafka-k8s.kafka.upgrade" . }}
+                notes: {{ include (print .Template.BasePath "/NOTES.txt") . | toJson }}
+                """);
+
+        HelmRun.Outcome outcome = ChartFolder.of(files, folder)
+                .render(
+                        "kafka",
+                        "kafka",
+                        "{controller: {enabled: true}, tls: {enabled: true, issuer: ca}, " + values + "}");
+
+        assertThat(outcome.refusal() + outcome.yaml()).contains(note);
+    }
+
     private List<String> problems(KafkaCluster running) throws IOException {
         return problems(running, ClusterResources.of(running).objects());
     }

@@ -63,7 +63,12 @@ public final class Probes<M> {
         for (int i = 0; i < count; i++) {
             List<Object> settings = new ArrayList<>();
             for (int lens = 0; lens < lenses.size(); lens++) {
-                settings.add(draw(lenses.get(lens), randoms.get(lens)));
+                Lens<M> one = lenses.get(lens);
+                Object drawn = draw(one, randoms.get(lens));
+                // Every third probe has few settings, because some places exist only while several values are empty.
+                boolean isLeftOut =
+                        i % 3 == 0 && !one.isSwitch() && randoms.get(lens).nextInt(4) > 0;
+                settings.add(isLeftOut ? one.standard() : drawn);
             }
             add(settings, "with most switches on and other settings at random");
         }
@@ -134,18 +139,26 @@ public final class Probes<M> {
     private void fromEverythingOff(Set<String> needed) {
         List<Object> settings = new ArrayList<>();
         for (Lens<M> lens : lenses) {
-            settings.add(
-                    needed.contains(lens.helm()) ? lens.mostOn() : lens.off().orElse(lens.standard()));
+            settings.add(needed.contains(lens.helm()) ? lens.mostOn() : least(lens));
         }
         add(settings, "with everything off");
         for (int i = 0; i < lenses.size(); i++) {
             Lens<M> lens = lenses.get(i);
             if (lens.off().isPresent()) {
                 List<Object> one = new ArrayList<>(settings);
-                one.set(i, needed.contains(lens.helm()) ? lens.off().get() : lens.mostOn());
+                one.set(
+                        i,
+                        settings.get(i).equals(lens.off().get())
+                                ? lens.mostOn()
+                                : lens.off().get());
                 add(one, "with everything off and " + lens.helm() + " = " + one.get(i));
             }
         }
+    }
+
+    /** A switch stays as described: off may mean that other places exist. */
+    private static Object least(Lens<?> lens) {
+        return lens.isSwitch() ? lens.standard() : lens.off().orElse(lens.standard());
     }
 
     /** Changes texts, numbers and collections, but switches nothing on or off: all places of the model remain. */

@@ -72,6 +72,19 @@ Argument: the root.
 {{- end }}
 {{- /* For NOTES.txt. */}}
 {{- $_ := include "[= prefix =].restarts" (dict "before" $before "after" $after) | set . "restarts" }}
+[% if facts.isValue("users") %]
+{{- $users := include "[= prefix =].users" . | fromJson }}
+{{- $removed := list }}
+{{- range $user, $file := (include "[= prefix =].fullname" . | printf "%s-applications" | lookup "v1" "ConfigMap" .Release.Namespace).data }}
+{{- if not (or (hasKey $users $user) (contains "." $user)) }}{{ $removed = append $removed $user }}{{ end }}
+{{- end }}
+{{- $_ := set . "removedUsers" $removed }}
+[% endif %]
+[% if countIsValue %]
+{{- with [= brokerSets[0].name =] | get $before }}
+{{- $_ := lt (int .set.spec.replicas) (int $.Values.replicaCount) | set $ "addsBrokers" }}
+{{- end }}
+[% endif %]
 {{- include "[= prefix =].changes" (dict "before" $before "after" $after "emptied" (include "[= prefix =].emptied" . | fromJson) "root" .) }}
 {{- end }}
 
