@@ -74,7 +74,9 @@ Argument: the root.
 {{- $_ := include "kafka-k8s.kafka.restarts" (dict "before" $before "after" $after) | set . "restarts" }}
 {{- $users := include "kafka-k8s.kafka.users" . | fromJson }}
 {{- $removed := list }}
-{{- range $user, $file := (include "kafka-k8s.kafka.fullname" . | printf "%s-applications" | lookup "v1" "ConfigMap" .Release.Namespace).data }}
+{{- $applications := include "kafka-k8s.kafka.fullname" . | printf "%s-applications" }}
+{{- $files := lookup "v1" "ConfigMap" .Release.Namespace $applications }}
+{{- range $user, $file := $files.data }}
 {{- if not (or (hasKey $users $user) (contains "." $user)) }}{{ $removed = append $removed $user }}{{ end }}
 {{- end }}
 {{- $_ := set . "removedUsers" $removed }}

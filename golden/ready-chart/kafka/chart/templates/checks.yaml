@@ -1,7 +1,7 @@
 {{ include "kafka-k8s.kafka.values" . -}}
 {{- /* Renders nothing, but stops Helm with all problems. */}}
-{{- define "kafka-k8s.kafka.digest" }}8d46c8d3151f{{ end }}
-{{- if ne (include "kafka-k8s.kafka.digest" .) "8d46c8d3151f" }}
+{{- define "kafka-k8s.kafka.digest" }}049b0ed90683{{ end }}
+{{- if ne (include "kafka-k8s.kafka.digest" .) "049b0ed90683" }}
 {{- fail "1 problem(s)\n  chart kafka: the umbrella chart contains a different chart with the same name, and Helm would mix up their templates. Rename one of the two descriptions. To keep the name of a running cluster, set fullnameOverride." }}
 {{- end }}
 {{- $problems := include "kafka-k8s.kafka.problems" . | splitList "\n" | compact | concat .foreignProblems }}

@@ -75,7 +75,9 @@ Argument: the root.
 [% if facts.isValue("users") %]
 {{- $users := include "[= prefix =].users" . | fromJson }}
 {{- $removed := list }}
-{{- range $user, $file := (include "[= prefix =].fullname" . | printf "%s-applications" | lookup "v1" "ConfigMap" .Release.Namespace).data }}
+{{- $applications := include "[= prefix =].fullname" . | printf "%s-applications" }}
+{{- $files := lookup "v1" "ConfigMap" .Release.Namespace $applications }}
+{{- range $user, $file := $files.data }}
 {{- if not (or (hasKey $users $user) (contains "." $user)) }}{{ $removed = append $removed $user }}{{ end }}
 {{- end }}
 {{- $_ := set . "removedUsers" $removed }}
