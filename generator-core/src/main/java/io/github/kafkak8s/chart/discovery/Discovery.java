@@ -151,9 +151,9 @@ public final class Discovery<M> {
         }
     }
 
-    /** Whether nothing changes with another setting, neither with everything on nor as described. */
+    /** Whether nothing changes with another setting. Few lenses need more than the first two models to show an effect. */
     private boolean isIdle(Lens<M> lens, Function<M, ?> render) {
-        return Stream.of(models.get(1), models.get(0))
+        return Stream.concat(Stream.of(models.get(1)), models.stream())
                 .allMatch(model -> Stream.concat(lens.probes().stream(), Stream.of(lens.standard()))
                         .map(setting -> render.apply(lens.set().apply(model, setting)))
                         .allMatch(render.apply(model)::equals));

@@ -1,11 +1,9 @@
 package io.github.kafkak8s.chart.discovery;
 
 import io.github.kafkak8s.chart.template.Condition;
-import io.github.kafkak8s.chart.template.Expression;
 import io.github.kafkak8s.chart.template.Point;
 import io.github.kafkak8s.chart.template.TemplateNode;
 import io.github.kafkak8s.chart.template.TemplateNode.Member;
-import io.github.kafkak8s.chart.template.Type;
 import io.github.kafkak8s.chart.template.Unexplained;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -24,10 +22,8 @@ import java.util.function.Predicate;
  * expressions in it, a guard around an entry, an item or a line, or a range over a collection.
  */
 final class Explainer {
-    /** How many conditions may follow each other with {@code else if}. */
-    private static final int LONGEST_CHAIN = 3;
-
     private final NamedValues named;
+    private final Leaves leaves;
     private final IntFunction<String> probeNames;
 
     /** Whether the values are lines of a text, and not leaves of a tree. */
@@ -40,6 +36,7 @@ final class Explainer {
 
     private Explainer(NamedValues named, IntFunction<String> probeNames, boolean inText) {
         this.named = named;
+        this.leaves = new Leaves(named);
         this.probeNames = probeNames;
         this.inText = inText;
     }
@@ -51,7 +48,7 @@ final class Explainer {
      * @throws Unexplained if there is none
      */
     TemplateNode explain(Scope scope, Object[] values, String path) {
-        Optional<TemplateNode> fixed = fixed(scope, values);
+        Optional<TemplateNode> fixed = leaves.fixed(scope, values);
         if (fixed.isPresent()) {
             return fixed.get();
         }
@@ -138,38 +135,8 @@ final class Explainer {
                     .toList();
             rivals = named.isEmpty() ? rivals : Scope.rivals(named);
         }
-        refuseRivals(scope, rivals, path);
+        Leaves.refuseRivals(scope, rivals, path);
         return rivals.get(0);
-    }
-
-    private static void refuseRivals(Scope scope, List<Condition> found, String path) {
-        if (found.size() > 1) {
-            throw ambiguous(scope, path, found.get(0).helm(), found.get(1).helm());
-        }
-    }
-
-    /** Refuses an expression where another one would explain the same. */
-    void refuseRival(Scope scope, Expression expression, boolean asText, String path) {
-        scope.rival(expression, asText).ifPresent(rival -> {
-            throw ambiguous(scope, path, expression.helm(), rival.helm());
-        });
-    }
-
-    private static Unexplained ambiguous(Scope scope, String path, String first, String second) {
-        return new Unexplained(List.of(path + " is ambiguous: " + first + " and " + second + " agree in each of its "
-                + scope.size() + " probes; another probe must tell them apart"));
-    }
-
-    private Optional<TemplateNode> fixed(Scope scope, Object[] values) {
-        if (values[0] instanceof String) {
-            Optional<TemplateNode> include = named.find(scope, values);
-            if (include.isPresent()) {
-                return include;
-            }
-        }
-        return Arrays.stream(values).allMatch(values[0]::equals)
-                ? Optional.of(new TemplateNode.Constant(values[0]))
-                : Optional.empty();
     }
 
     private List<Member> entries(Scope scope, Object[] values, String path) {
@@ -180,7 +147,8 @@ final class Explainer {
             maps.add(copy);
         }
         List<Member> members = new ArrayList<>(named.takeFrom(scope, maps));
-        List<Member> last = new MergedMaps(scope, maps).take(expression -> refuseRival(scope, expression, false, path));
+        List<Member> last =
+                new MergedMaps(scope, maps).take(expression -> Leaves.refuseRival(scope, expression, false, path));
         List<List<String>> keys =
                 maps.stream().map(map -> List.copyOf(map.keySet())).toList();
         Unexplained.each(Alignment.union(keys).stream(), key -> {
@@ -201,95 +169,18 @@ final class Explainer {
     }
 
     private TemplateNode leaf(Scope scope, Object[] values, String path) {
-        Optional<TemplateNode> found = unconditional(scope, values, path).or(() -> either(scope, values, path, 1));
+        Optional<TemplateNode> found = leaves.plain(scope, values, path);
         if (found.isEmpty() && inText) {
             found = JoinedItems.explain(new Explainer(named, probeNames), scope, values, path);
         }
-        return found.or(() -> either(scope, values, path, 2))
-                .or(() -> either(scope, values, path, LONGEST_CHAIN))
-                .orElseThrow(() -> {
-                    int other = 1;
-                    while (values[other].equals(values[0])) {
-                        other++;
-                    }
-                    return new Unexplained(List.of(path + " changes, and no value explains it: " + values[0] + " "
-                            + name(scope, 0) + ", " + values[other] + " " + name(scope, other)));
-                });
-    }
-
-    /** One explanation where a condition holds and another one elsewhere, which may depend on further conditions. */
-    private Optional<TemplateNode> either(Scope scope, Object[] values, String path, int depth) {
-        List<Condition> conditions = new ArrayList<>();
-        List<TemplateNode> found = new ArrayList<>();
-        Optional<Unexplained> ambiguous = Optional.empty();
-        // With two plain sides, a negation would only find the same again.
-        for (Condition condition : depth == 1 ? scope.positive() : scope.ofSwitches()) {
-            try {
-                Optional<TemplateNode> then = side(scope, values, condition, path, 1);
-                Optional<TemplateNode> otherwise =
-                        then.isEmpty() ? then : side(scope, values, condition.negated(), path, depth);
-                if (otherwise.isPresent()) {
-                    conditions.add(condition);
-                    found.add(new TemplateNode.Either(condition, then.get(), otherwise.get()));
-                    if (depth > 1) {
-                        // Several orders of the same conditions say the same.
-                        break;
-                    }
-                }
-            } catch (Unexplained e) {
-                ambiguous = Optional.of(e);
+        return found.or(() -> leaves.chain(scope, values, path)).orElseThrow(() -> {
+            int other = 1;
+            while (values[other].equals(values[0])) {
+                other++;
             }
-        }
-        if (found.isEmpty() && ambiguous.isPresent()) {
-            throw ambiguous.get();
-        }
-        List<Condition> preferred = scope.preferred(conditions);
-        refuseRivals(scope, Scope.rivals(preferred), path);
-        return preferred.stream().findFirst().map(conditions::indexOf).map(found::get);
-    }
-
-    private Optional<TemplateNode> side(Scope scope, Object[] values, Condition condition, String path, int depth) {
-        BitSet chosen = scope.truth(condition);
-        if (depth == 1 && all(values, String.class) && !TextParser.mayParse(scope, values, chosen)) {
-            return Optional.empty();
-        }
-        Object[] some = some(values, chosen);
-        Scope inside = scope.where(chosen);
-        return fixed(inside, some)
-                .or(() -> unconditional(inside, some, path))
-                .or(() -> depth > 1 ? either(inside, some, path, depth - 1) : Optional.empty());
-    }
-
-    private Optional<TemplateNode> unconditional(Scope scope, Object[] values, String path) {
-        boolean isText = all(values, String.class);
-        for (Expression expression : scope.varying()) {
-            if (isSlot(scope, expression, values, isText)) {
-                refuseRival(scope, expression, isText, path);
-                return Optional.of(new TemplateNode.Slot(expression, isText));
-            }
-        }
-        if (!isText) {
-            return Optional.empty();
-        }
-        String[] texts = Arrays.copyOf(values, values.length, String[].class);
-        Optional<List<Object>> parts = TextParser.parse(scope, texts);
-        for (Object part : parts.orElse(List.of())) {
-            if (part instanceof Expression expression) {
-                refuseRival(scope, expression, true, path);
-            }
-        }
-        return parts.map(found -> new TemplateNode.Text(found, List.of(texts)));
-    }
-
-    private static boolean isSlot(Scope scope, Expression expression, Object[] values, boolean isText) {
-        boolean fits = isText
-                ? expression.type().isText()
-                : expression.type() == Type.INTEGER || expression.type() == Type.FLAG;
-        for (int i = 0; fits && i < values.length; i++) {
-            Point point = scope.points().get(i);
-            fits = values[i].equals(isText ? expression.textAt(point) : expression.at(point));
-        }
-        return fits;
+            return new Unexplained(List.of(path + " changes, and no value explains it: " + values[0] + " "
+                    + name(scope, 0) + ", " + values[other] + " " + name(scope, other)));
+        });
     }
 
     private String name(Scope scope, int i) {
@@ -315,7 +206,7 @@ final class Explainer {
         return chosen.stream().mapToObj(i -> values[i]).toArray();
     }
 
-    private static boolean all(Object[] values, Class<?> type) {
+    static boolean all(Object[] values, Class<?> type) {
         return Arrays.stream(values).allMatch(type::isInstance);
     }
 }

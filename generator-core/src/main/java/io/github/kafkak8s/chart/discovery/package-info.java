@@ -10,7 +10,7 @@
  *   <li>{@code Alignment} finds the entries, items and lines of these trees that are the same place. So a place has one value
  *       for each {@code Point}, here 3, 5, 1, 3, …; the points at which the place exists are its {@code Scope}.
  *   <li>{@code Explainer} looks for what yields the same at each point: an {@code Expression} ({@code replicas: {{ int
- *       .Values.replicaCount }}}), a text with expressions in it ({@code TextParser}), a {@code Condition} for its presence,
+ *       .Values.replicaCount }}}), a text with expressions in it ({@code Leaves}, {@code TextParser}), a {@code Condition} for its presence,
  *       or a range over a collection ({@code Sequences}, {@code Ranges}).
  *   <li>If nothing yields the same, or two expressions do, the place is {@code Unexplained}: no template is a guess. Else
  *       {@code TemplatePrinter} writes the {@code TemplateNode}s, and {@code Actions} writes the text in braces.
