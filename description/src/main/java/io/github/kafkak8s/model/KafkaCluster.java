@@ -266,7 +266,7 @@ public record KafkaCluster(
         return Copy.withPresent(this, KafkaCluster::clusterId, clusterId);
     }
 
-    /** Replaces the features that users of the Helm chart can turn on with values. Default: none. The manifests do not change. */
+    /** Sets the features that users of the Helm chart can turn on with values. Default: none. The manifests do not change. */
     public KafkaCluster chartSwitches(ChartSwitch... switches) {
         return Copy.with(this, KafkaCluster::chartSwitches, Arrays.asList(switches));
     }

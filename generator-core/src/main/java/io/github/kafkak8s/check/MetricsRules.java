@@ -5,6 +5,7 @@ import io.github.kafkak8s.config.JmxExporter;
 import io.github.kafkak8s.layout.Layout;
 import io.github.kafkak8s.layout.PodSet;
 import io.github.kafkak8s.layout.Port;
+import io.github.kafkak8s.model.ChartSwitch;
 import io.github.kafkak8s.model.Metrics;
 import io.github.kafkak8s.model.companion.Monitoring;
 import io.github.kafkak8s.model.companion.Monitoring.Discovery;
@@ -31,7 +32,10 @@ final class MetricsRules {
         problems.addIf(
                 layout.cluster().metrics() instanceof Metrics.None && !monitoring.isNone(),
                 "monitoring",
-                "requires metrics, but the cluster exports none. Add metrics(Metrics.javaAgent()).");
+                "requires metrics, but the cluster exports none. "
+                        + (layout.cluster().chartSwitches().contains(ChartSwitch.METRICS)
+                                ? "With ChartSwitch.METRICS, the chart's values under metrics set these options. Remove them here."
+                                : "Add metrics(Metrics.javaAgent())."));
         problems.addIf(
                 !monitoring.labels().isEmpty() && !monitoring.hasObjects(),
                 "monitoring.label",

@@ -53,6 +53,18 @@ class ChartSwitchRulesTest {
     }
 
     @Test
+    void aSwitchIsRefusedIfItWouldMakeTheDescriptionInvalid() {
+        KafkaCluster cluster =
+                PLAIN.brokers(Brokers.of(3).config(c -> c.set("listener.name.replication.max.connections", "100")));
+
+        assertThat(problems(cluster.chartSwitches(ChartSwitch.METRICS))).isEmpty();
+        assertThat(problems(cluster.chartSwitches(ChartSwitch.TLS)))
+                .allMatch(problem -> problem.startsWith(
+                        "chartSwitches[TLS]: cannot be offered, because it would cause this problem: brokers.config"))
+                .anyMatch(problem -> problem.contains("listener.name.replication"));
+    }
+
+    @Test
     void ownRulesOfTheExporterExcludeTheGeneratedAlerts() {
         assertThat(problems(PLAIN.metrics(Metrics.javaAgent())
                         .monitoring(m -> m.exporterConfig("rules").alerts())))
