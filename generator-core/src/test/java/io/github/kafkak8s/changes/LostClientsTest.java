@@ -198,6 +198,7 @@ class LostClientsTest {
                 .singleElement()
                 .asString()
                 .contains(
+                        "nodes.example.com:30100 and the following ports",
                         "to names inside the Kubernetes cluster. External clients that use the old addresses would be cut off");
         assertThat(tokens(
                         outside(Access.nodePorts("nodes.example.com", 30100)),

@@ -20,6 +20,9 @@ record RunningListeners(SortedMap<String, String> clients, SortedMap<String, Str
     /** What brokers advertise to clients of the Kubernetes cluster. */
     static final String INSIDE = "names inside the Kubernetes cluster";
 
+    /** The start script adds the number of the pod to the first node port. */
+    private static final Pattern NODE_PORT = Pattern.compile("\\$\\(\\((\\d+) \\+ [^)]*\\)\\)");
+
     private static final Pattern ADVERTISED = Pattern.compile("advertised\\.listeners=([^\"]*)");
 
     private static final Pattern EACH = Pattern.compile("\\$\\(echo (.*?) \\|");
@@ -54,6 +57,11 @@ record RunningListeners(SortedMap<String, String> clients, SortedMap<String, Str
     /** An address, or those of all pods, of which the script takes one. */
     private static String ofPods(String address) {
         Matcher each = EACH.matcher(address);
-        return each.find() ? each.group(1).replace(" ", ", ") : address;
+        return each.find()
+                ? each.group(1).replace(" ", ", ")
+                : NODE_PORT
+                        .matcher(address)
+                        .replaceAll("$1 and the following ports")
+                        .replace("${POD_NODE_IP:-$host}", "NODE_IP");
     }
 }
