@@ -214,7 +214,7 @@ listeners:
   client:
     # Clients that may connect to port 9092, in addition to the cluster's own pods. Each entry is a
     # namespaceSelector, podSelector or ipBlock, as in a NetworkPolicy. An empty podSelector selects
-    # all pods in the release's namespace. An empty list allows all clients.
+    # all pods in the release's namespace. An empty list or null allows all clients.
     peers:
     - podSelector: {}
 
@@ -261,7 +261,8 @@ externalAccess:
   port: 9094
   # Clients that may connect to this listener, in addition to the cluster's own pods. Each entry is a
   # namespaceSelector, podSelector or ipBlock, as in a NetworkPolicy. An empty podSelector selects all
-  # pods in the release's namespace. An empty list allows all clients.
+  # pods in the release's namespace. An empty list or null allows all clients. Node ports may hide the
+  # addresses of clients, so an ipBlock may not match.
   peers: []
   # DNS domain for external clients. Each broker advertises its pod name in this domain. If you change
   # the domain, external clients are cut off until all brokers have restarted.

@@ -13,7 +13,7 @@ a problem that says to keep them. Argument: that of "changes"; its problems.
 {{- if eq (toJson $value) (toJson $default) }}{{ $_ := set $defaults $path $default }}{{ end }}
 {{- end }}
 {{- $resets := list }}
-{{- $anyway := "" }}
+{{- $anyway := ". If you changed them on purpose, see the other problems" }}
 {{- range $name, $running := (first .).before }}
 {{- $component := get (first $).after $name | default dict | dig "set" "metadata" "labels" "app.kubernetes.io/component" "" }}
 {{- if has $component (list "broker" "controller") }}
@@ -26,6 +26,10 @@ a problem that says to keep them. Argument: that of "changes"; its problems.
 {{- $size := $running.set.claimSize }}
 {{- range $running.set.spec.volumeClaimTemplates }}{{ $size = $size | default (dig "spec" "resources" "requests" "storage" "" .) }}{{ end }}
 {{- $sizes := dict "resources.limits.memory" $memory "resources.requests.cpu" (dig "requests" "cpu" "0" $resources) "storage.size" $size }}
+{{- $user := $running.set.spec.template.spec.securityContext | default dict }}
+{{- if and (hasKey $defaults "openshift") $user.runAsNonRoot (not (hasKey $user "runAsUser")) }}
+{{- $resets = print $values "openshift" | append $resets | uniq }}
+{{- end }}
 {{- range $path, $before := $sizes }}
 {{- with and $before (get $defaults (print $section $path)) }}
 {{- $unit := ternary "kafka-k8s.kafka.millis" "kafka-k8s.kafka.bytes" (hasSuffix ".cpu" $path) }}
@@ -62,7 +66,7 @@ old pods lack; the release; what comes before the names of values.
 {{- $hadTls := contains " SSL" (join "," (first .)) }}
 {{- $differences := concat (index . 2) (index . 3) | join "," }}
 {{- if ne $hadTls (contains " SSL" (join "," (index . 1))) }}
-{{- printf "TLS would be turned %s. Old and new pods could not connect to each other, so brokers would stop accepting records. Keep %stls.enabled at %t, or take a short break. A way without a break exists only in Java, with TlsStep" (ternary "off" "on" $hadTls) $values $hadTls }}
+{{- printf "TLS would be turned %s. Old and new pods could not connect to each other, so brokers would stop accepting records. Keep %stls.enabled at %t, or take a short break" (ternary "off" "on" $hadTls) $values $hadTls }}
 {{- else }}
 {{- printf "connections between pods would change from %s to %s. Old and new pods could not connect to each other, so brokers would stop accepting records" (index . 2 | join ", " | default "the current settings") (index . 3 | join ", " | default "other settings") }}
 {{- if contains "User:" $differences }}
@@ -92,11 +96,18 @@ old pods lack; the release; what comes before the names of values.
 {{- $command = printf "%s && kubectl delete certificate,secret %s %s-tls" $command $options (include "kafka-k8s.kafka.fullname" $root) }}
 {{- end }}
 {{- $tokens := append ($root.Values.acceptedChanges | default list | compact) (print "encryption:" $root.Release.Name) }}
+{{- /* Once the pods are gone, only claims show how many there were, and a scale-down has left some behind. */}}
+{{- range $name, $running := (first .).before }}
+{{- $count := int $running.set.spec.replicas }}
+{{- $next := printf "data-%s-%d" $name $count }}
+{{- $left := lookup "v1" "PersistentVolumeClaim" $root.Release.Namespace $next }}
+{{- if $left }}{{ $tokens = printf "fewer-brokers:%s:%d" $name $count | append $tokens }}{{ end }}
+{{- end }}
 {{- range last . }}
 {{- if contains "tls.enabled" (index . 2) }}{{ $tokens = append $tokens (printf "%s:%s%s" (first .) (index . 1) (slice . 3 | join "")) }}{{ end }}
 {{- end }}
 {{- printf "%s: %s. " $root.Release.Name $why }}
 {{- if $loses }}A break loses all topics and records, because they are in emptyDir volumes. {{ end }}
 {{- printf "For a break, first repeat this upgrade with --dry-run=server --set '%sacceptedChanges={%s}', and solve any problem that remains. " (include "kafka-k8s.kafka.valuesPath" $root) (uniq $tokens | join ",") }}
-{{- printf "Then stop all pods with this command: \"%s\". Then repeat the last upgrade without --dry-run=server" $command }}
+{{- printf "Then stop all pods with this command: \"%s\". Then repeat the last upgrade without --dry-run=server. Finally, reset acceptedChanges with the command in its notes" $command }}
 {{- end }}

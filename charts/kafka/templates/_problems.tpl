@@ -107,6 +107,9 @@ env.{{ $name }}: chooses a garbage collector for every JVM of the pod. The probe
 {{- end }}
 {{- end }}
 {{- end }}
+{{- if and .Values.metrics.enabled .Values.metrics.dashboard.enabled (hasKey (.Values.commonAnnotations | default dict) "k8s-sidecar-target-directory") }}
+commonAnnotations: k8s-sidecar-target-directory is set by the chart, for its dashboard. Remove it
+{{- end }}
 {{- /* Other charts have values there, too: what is near to one of ours in an umbrella chart may be theirs. */}}
 {{- range $key, $value := .Values.global }}
 {{- range $name := list "imageRegistry" "imagePullSecrets" "storageClass" "defaultStorageClass" }}
@@ -117,6 +120,7 @@ global.{{ $key }}: is ignored by this chart. Use global.{{ $name }}
 {{- end }}
 {{- end }}
 {{- with .Values.listeners.client.peers }}
+{{- include "kafka-k8s.kafka.exceptProblems" (list "listeners.client.peers" .) }}
 {{- if and (not $.Values.networkPolicy.enabled) (ne (toJson .) `[{"podSelector":{}}]`) }}
 listeners.client.peers: have no effect without NetworkPolicies, so anyone could connect. Set networkPolicy.enabled to true, or set the peers to []
 {{- end }}

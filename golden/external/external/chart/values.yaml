@@ -163,14 +163,15 @@ listeners:
   client:
     # Clients that may connect to port 9092, in addition to the cluster's own pods. Each entry is a
     # namespaceSelector, podSelector or ipBlock, as in a NetworkPolicy. An empty podSelector selects
-    # all pods in the release's namespace. An empty list allows all clients.
+    # all pods in the release's namespace. An empty list or null allows all clients.
     peers:
     - podSelector: {}
   # Port 9094, SASL_SSL.
   office:
     # Clients that may connect to port 9094, in addition to the cluster's own pods. Each entry is a
     # namespaceSelector, podSelector or ipBlock, as in a NetworkPolicy. An empty podSelector selects
-    # all pods in the release's namespace. An empty list allows all clients.
+    # all pods in the release's namespace. An empty list or null allows all clients. Node ports may
+    # hide the addresses of clients, so an ipBlock may not match.
     peers: []
     # DNS name or IP address that leads to one or more nodes. All brokers advertise it to external
     # clients. If you change it, external clients are cut off until all brokers have restarted.
@@ -183,7 +184,7 @@ listeners:
   public:
     # Clients that may connect to port 9096, in addition to the cluster's own pods. Each entry is a
     # namespaceSelector, podSelector or ipBlock, as in a NetworkPolicy. An empty podSelector selects
-    # all pods in the release's namespace. An empty list allows all clients.
+    # all pods in the release's namespace. An empty list or null allows all clients.
     peers:
     - ipBlock:
         cidr: "203.0.113.0/24"
@@ -196,7 +197,7 @@ listeners:
   partners:
     # Clients that may connect to port 9098, in addition to the cluster's own pods. Each entry is a
     # namespaceSelector, podSelector or ipBlock, as in a NetworkPolicy. An empty podSelector selects
-    # all pods in the release's namespace. An empty list allows all clients.
+    # all pods in the release's namespace. An empty list or null allows all clients.
     peers: []
     # DNS domain for external clients. Each broker advertises its pod name in this domain. If you
     # change the domain, external clients are cut off until all brokers have restarted.

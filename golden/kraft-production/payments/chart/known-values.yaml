@@ -254,6 +254,8 @@ otherCharts:
     keys: nameOverride
   - hint: "Remove it, and choose the namespace with helm --namespace"
     keys: namespaceOverride
+  - hint: "If these pods stored your records, as Bitnami's do by default, set heap to a size such as 4Gi. The heap of dedicated controllers follows from controller.resources"
+    keys: "controller[.]heapOpts"
   - hint: "Set heap to a size such as 4Gi. Without that value, the heap follows from resources.limits.memory"
     keys: "(|broker[.]|controller[.])heapOpts|heapOptions"
   - accepted: none
@@ -338,13 +340,13 @@ otherCharts:
     keys: "listeners$"
   - hint: "The chart sets the listeners, their ports and their addresses. Remove it"
     keys: "listeners[.](client|controller|interbroker|interBroker|external)[.](protocol|name|containerPort|port|sslClientAuth)|listeners[.](advertisedListeners|extraListeners|overrideListeners|securityProtocolMap)|(advertisedListeners|listenerSecurityProtocolMap|interBrokerListenerName|containerPorts)|service[.](port|ports|internalPort|externalPort)"
-  - hint: "The Java description chooses TLS, logins and ACLs. Remove it, or change the description and generate the chart again"
+  - hint: "The Java description chooses TLS, logins and ACLs. Remove it, or generate the chart again, with TLS or with ChartSwitch.TLS"
     keys: "(auth|sasl|tls)([.][^.]+)?|(superUsers|allowEveryoneIfNoAclFound|authorizerClassName)"
   - accepted: "=externalAccess.enabled"
     keys: "(externalAccess|nodeport)[.]enabled"
   - accepted: "false"
     keys: "(externalAccess|defaultInitContainers)[.]autoDiscovery[.]enabled|externalAccess[.]controller[.]forceExpose"
-  - hint: "The Java description chooses the access from outside. Remove it, or change the description and generate the chart again"
+  - hint: "The Java description chooses the access from outside. Remove it, or generate the chart again, with a listener or with ChartSwitch.EXTERNAL_ACCESS"
     keys: "(externalAccess|nodeport)([.][^.]+)?|service[.](nodePorts|loadBalancerIP|loadBalancerClass|loadBalancerSourceRanges|externalTrafficPolicy|allocateLoadBalancerNodePorts)"
   - accepted: "true"
     keys: "service[.]headless[.]publishNotReadyAddresses"
@@ -362,6 +364,7 @@ otherCharts:
     hint: "Set metrics.enabled to VALUE"
     keys: "(metrics|metrics[.]jmx|prometheus[.]jmx)[.]enabled"
   - accepted: "=metrics.enabled"
+    hint: "The Java description chooses the metrics. Remove it, or generate the chart again with ChartSwitch.METRICS"
     keys: "(metrics|metrics[.]jmx|prometheus[.]jmx)[.]enabled"
   - accepted: "false"
     keys: "metrics[.](kafka|serviceMonitor|prometheusRule)[.]enabled"

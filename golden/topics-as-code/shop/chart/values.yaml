@@ -170,7 +170,7 @@ listeners:
   client:
     # Clients that may connect to port 9092, in addition to the cluster's own pods. Each entry is a
     # namespaceSelector, podSelector or ipBlock, as in a NetworkPolicy. An empty podSelector selects
-    # all pods in the release's namespace. An empty list allows all clients.
+    # all pods in the release's namespace. An empty list or null allows all clients.
     peers:
     - podSelector: {}
 

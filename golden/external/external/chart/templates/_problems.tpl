@@ -115,21 +115,25 @@ global.{{ $key }}: is ignored by this chart. Use global.{{ $name }}
 {{- end }}
 {{- end }}
 {{- with .Values.listeners.client.peers }}
+{{- include "kafka-k8s.external.exceptProblems" (list "listeners.client.peers" .) }}
 {{- if and (not $.Values.networkPolicy.enabled) (ne (toJson .) `[{"podSelector":{}}]`) }}
 listeners.client.peers: have no effect without NetworkPolicies, so anyone could connect. Set networkPolicy.enabled to true, or set the peers to []
 {{- end }}
 {{- end }}
 {{- with .Values.listeners.office.peers }}
+{{- include "kafka-k8s.external.exceptProblems" (list "listeners.office.peers" .) }}
 {{- if not $.Values.networkPolicy.enabled }}
 listeners.office.peers: have no effect without NetworkPolicies, so anyone could connect. Set networkPolicy.enabled to true, or set the peers to []
 {{- end }}
 {{- end }}
 {{- with .Values.listeners.public.peers }}
-{{- if and (not $.Values.networkPolicy.enabled) (ne (len .) (include "kafka-k8s.external.sourceRanges" . | fromJsonArray | len)) }}
+{{- include "kafka-k8s.external.exceptProblems" (list "listeners.public.peers" .) }}
+{{- if and (not $.Values.networkPolicy.enabled) (include "kafka-k8s.external.needsPolicies" .) }}
 listeners.public.peers: have no effect without NetworkPolicies, so anyone could connect. Set networkPolicy.enabled to true, or set the peers to []
 {{- end }}
 {{- end }}
 {{- with .Values.listeners.partners.peers }}
+{{- include "kafka-k8s.external.exceptProblems" (list "listeners.partners.peers" .) }}
 {{- if not $.Values.networkPolicy.enabled }}
 listeners.partners.peers: have no effect without NetworkPolicies, so anyone could connect. Set networkPolicy.enabled to true, or set the peers to []
 {{- end }}

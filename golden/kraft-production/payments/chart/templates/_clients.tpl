@@ -36,7 +36,10 @@ of values; the older names of values in use.
 {{- $gone := $addresses }}
 {{- range $addresses }}{{ if has . $outside }}{{ $gone = list }}{{ end }}{{ end }}
 {{- if $gone }}
-{{- $says = append $says (printf "brokers would advertise %s instead of %s on listener %s, so external clients that use the old addresses would be cut off. Keep the current values of %s" (join ", " $outside | default "names inside the Kubernetes cluster") (join ", " $gone) $listener $path) }}
+{{- $change := printf "%s instead of %s" (join ", " $outside | default "names inside the Kubernetes cluster") (join ", " $gone) }}
+{{- /* The start script adds the number of the pod to the first node port. */}}
+{{- $change = regexReplaceAll `[$][(][(]([0-9]+) [^)]*[)][)]` $change "${1} and the following ports" | replace "${POD_NODE_IP:-$host}" "NODE_IP" }}
+{{- $says = append $says (printf "brokers would advertise %s on listener %s, so external clients that use the old addresses would be cut off. Keep the current values of %s" $change $listener $path) }}
 {{- end }}
 {{- range get $old.logins $listener | default list }}
 {{- if not (has . (get $new.logins $next | default list)) }}
@@ -146,6 +149,18 @@ protocol; the namespace.
 {{- end }}
 {{- end }}
 {{- dict "everyone" $everyone "peers" $peers | toJson }}
+{{- end }}
+
+{{- /* The exceptions of IPv4 ranges that Kubernetes rejects, each in a line. Arguments: the path of the peers, the peers. */}}
+{{- define "kafka-k8s.payments.exceptProblems" -}}
+{{- range last . }}
+{{- $range := dig "ipBlock" "cidr" "" . }}
+{{- range dig "ipBlock" "except" list . }}
+{{- if and (print $range . | contains ".") (or (eq $range .) (not (include "kafka-k8s.payments.contains" (list $range .)))) }}
+{{ first $ }}: the exception {{ . }} is not a smaller range within {{ $range }}. Correct it, or remove it
+{{- end }}
+{{- end }}
+{{- end }}
 {{- end }}
 
 {{- /* What a selector of labels asks for, as a JSON array. */}}

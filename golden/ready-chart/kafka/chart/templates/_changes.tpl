@@ -50,7 +50,8 @@ after by name, each with the files of its pods, their static volumes, NetworkPol
 {{- $from := get $old (first .) }}
 {{- $to := get $new (first .) }}
 {{- if eq "node-ids" (first .) }}
-{{- $from = slice $old.ids 0 $both | join ", " }}
+{{- /* Claims alone do not show their ids. */}}
+{{- $from = ternary (slice $old.ids 0 $both | join ", ") "" (not (empty (or $running.files $running.set.spec.selector))) }}
 {{- $to = slice $new.ids 0 $both | join ", " }}
 {{- end }}
 {{- $isAllowed := or (eq $from "" (index . 4) $to) (empty $to) (and (eq "format" (first .)) (lt (int $from) (int $to))) }}

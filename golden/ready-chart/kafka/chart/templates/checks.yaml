@@ -1,7 +1,7 @@
 {{ include "kafka-k8s.kafka.values" . -}}
 {{- /* Renders nothing, but stops Helm with all problems. */}}
-{{- define "kafka-k8s.kafka.digest" }}049b0ed90683{{ end }}
-{{- if ne (include "kafka-k8s.kafka.digest" .) "049b0ed90683" }}
+{{- define "kafka-k8s.kafka.digest" }}94f6cc73ab2a{{ end }}
+{{- if ne (include "kafka-k8s.kafka.digest" .) "94f6cc73ab2a" }}
 {{- fail "1 problem(s)\n  chart kafka: the umbrella chart contains a different chart with the same name, and Helm would mix up their templates. Rename one of the two descriptions. To keep the name of a running cluster, set fullnameOverride." }}
 {{- end }}
 {{- $problems := include "kafka-k8s.kafka.problems" . | splitList "\n" | compact | concat .foreignProblems }}
@@ -9,6 +9,11 @@
 {{- if and .Release.IsUpgrade (not .foreignProblems) }}
 {{- $problems = include "kafka-k8s.kafka.upgrade" . | fromJsonArray | concat $problems }}
 {{- $problems = concat (.forgottenValues | default list) $problems | uniq }}
+{{- end }}
+{{- /* Only a real cluster lists kinds. Libraries that merely render would try to reach one for a lookup. */}}
+{{- $hasCluster := .Capabilities.APIVersions.Has "v1/PersistentVolumeClaim" }}
+{{- if not (or (not $hasCluster) .Release.IsUpgrade .foreignProblems (not .Values.storage.persistent)) }}
+{{- $problems = include "kafka-k8s.kafka.otherQuorum" . | list | compact | concat $problems }}
 {{- end }}
 {{- with $problems }}
 {{- $subchart := ternary "" (include "kafka-k8s.kafka.valuesPath" $ | trimSuffix "." | printf "%s: ") $.Chart.IsRoot }}

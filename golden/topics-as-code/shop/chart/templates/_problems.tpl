@@ -112,6 +112,7 @@ global.{{ $key }}: is ignored by this chart. Use global.{{ $name }}
 {{- end }}
 {{- end }}
 {{- with .Values.listeners.client.peers }}
+{{- include "kafka-k8s.shop.exceptProblems" (list "listeners.client.peers" .) }}
 {{- if and (not $.Values.networkPolicy.enabled) (ne (toJson .) `[{"podSelector":{}}]`) }}
 listeners.client.peers: have no effect without NetworkPolicies, so anyone could connect. Set networkPolicy.enabled to true, or set the peers to []
 {{- end }}

@@ -359,7 +359,7 @@ done
 {{- if .Values.metrics.enabled }}
 {{- /* Own rules of the JMX exporter */}}
 {{- if .Values.metrics.existingConfigMap }}
-agent=$([ ! -f /opt/jmx-exporter/jmx_prometheus_javaagent.jar ] || [ ! -d /etc/jmx-exporter-config ] || echo "-javaagent:/opt/jmx-exporter/jmx_prometheus_javaagent.jar=9404:/etc/kafka-k8s-jmx-rules/jmx-exporter.yaml")
+agent=$([ ! -f /opt/jmx-exporter/jmx_prometheus_javaagent.jar ] || [ ! -d /etc/kafka-k8s-jmx-rules ] || echo "-javaagent:/opt/jmx-exporter/jmx_prometheus_javaagent.jar=9404:/etc/kafka-k8s-jmx-rules/jmx-exporter.yaml")
 {{- else }}
 agent=$([ ! -f /opt/jmx-exporter/jmx_prometheus_javaagent.jar ] || echo "-javaagent:/opt/jmx-exporter/jmx_prometheus_javaagent.jar=9404:/etc/kafka-k8s/jmx-exporter.yaml")
 {{- end }}

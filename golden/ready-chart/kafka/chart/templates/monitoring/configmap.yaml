@@ -13,9 +13,8 @@ metadata:
     app.kubernetes.io/instance: {{ include "kafka-k8s.kafka.fullname" . | quote }}
     app.kubernetes.io/managed-by: {{ .Release.Service }}
     app.kubernetes.io/name: kafka
-    grafana_dashboard: "1"
     helm.sh/chart: {{ include "kafka-k8s.kafka.chart" . }}
-    {{- include "kafka-k8s.kafka.entries" (list 4 .Values.commonLabels .Values.metrics.labels) }}
+    {{- include "kafka-k8s.kafka.entries" (list 4 .Values.commonLabels .Values.metrics.labels (dict "grafana_dashboard" "1")) }}
 data:
   kafka.json: |
     {

@@ -23,6 +23,13 @@ import java.util.TreeMap;
  */
 record Combination(
         KafkaCluster base, List<ChartValue> values, String release, String namespace, Map<String, Object> settings) {
+    /** The values that belong to one type of access from outside. */
+    private static final Map<String, Object> TYPES = Map.of(
+            "externalAccess.domain", "LoadBalancer",
+            "externalAccess.annotations", "LoadBalancer",
+            "externalAccess.host", "NodePort",
+            "externalAccess.firstNodePort", "NodePort",
+            "externalAccess.addresses", "Addresses");
 
     static Combination defaults(KafkaCluster base) {
         return new Combination(
@@ -56,6 +63,11 @@ record Combination(
     }
 
     private boolean isAvailable(ChartValue value) {
+        Object type = settings.getOrDefault("externalAccess.type", "LoadBalancer");
+        if (settings.containsKey("externalAccess.enabled")
+                && !TYPES.getOrDefault(value.path(), type).equals(type)) {
+            return false;
+        }
         return value.needs()
                 .map(path -> settings.containsKey(path) && isAvailable(value(path)))
                 .orElse(true);

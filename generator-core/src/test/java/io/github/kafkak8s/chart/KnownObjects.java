@@ -26,11 +26,18 @@ final class KnownObjects {
 
     /** The files of a chart in whose place these objects run. */
     static Map<String, String> in(Map<String, String> chart, Collection<? extends HasMetadata> running) {
+        Map<String, String> files = atInstallation(chart, running);
+        files.replaceAll((name, text) -> text.replaceAll("(\\(first \\.\\))?\\.Release\\.IsUpgrade", "true"));
+        return files;
+    }
+
+    /** The files of a chart that is installed beside these objects. */
+    static Map<String, String> atInstallation(Map<String, String> chart, Collection<? extends HasMetadata> running) {
         Map<String, String> files = new TreeMap<>(chart);
         files.replaceAll((name, text) -> name.startsWith("templates/")
                 ? text.replaceAll("\\(lookup (.*?\"-?\"\\)?)\\)", "(list $1 | include \"lookup\" | fromJson)")
                         .replaceAll("lookup (\".*?) }}", "list $1 | include \"lookup\" | fromJson }}")
-                        .replaceAll("(\\(first \\.\\))?\\.Release\\.IsUpgrade", "true")
+                        .replace(".Capabilities.APIVersions.Has \"v1/PersistentVolumeClaim\"", "true")
                 : text);
         files.forEach((name, text) -> {
             if (text.contains("lookup \"")) {

@@ -119,7 +119,10 @@ class OtherChartsTest {
                 "ready-chart -> superUsers: 'User:a' -> superUsers: is a text, but this chart expects a list",
                 "ready-chart -> metrics: {kafka: {enabled: true}} -> Set companions.kafkaExporter.enabled to true",
                 "ready-chart -> metrics: {enabled: true, image: {repository: danielqsj/kafka-exporter}} -> use companions.kafkaExporter",
-                "ready-chart -> controller: {persistence: {enabled: false}} -> Set storage.persistent to false",
+                "ready-chart -> controller: {persistence: {enabled: false}} -> Only if these pods stored your records, set storage.persistent",
+                "ready-chart -> persistence: {enabled: false} -> Set storage.persistent to false",
+                "ready-chart -> listeners: {client: {protocol: SASL_PLAINTEXT}} -> To keep logins or encryption, set tls.enabled to true",
+                "ready-chart -> controller: {heapOpts: -Xmx1g} -> The heap of dedicated controllers follows",
                 "combined -> controller: {persistence: {size: 500Gi}} -> chart. Set storage.size to \"500Gi\".",
                 "combined -> controller: {resources: {limits: {memory: 4Gi}}} -> controller.resources: is not a value of this chart. For"
                         + " the pods that store records, use resources at the top level",

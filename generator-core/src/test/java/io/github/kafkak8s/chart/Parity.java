@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -112,7 +113,7 @@ final class Parity {
         boolean known = problems.stream()
                 .anyMatch(problem -> !OVERLOOKED.matcher(problem).matches());
         CompletableFuture<SortedMap<String, String>> expected =
-                CompletableFuture.supplyAsync(() -> described.of(cluster));
+                CompletableFuture.supplyAsync(() -> known ? new TreeMap<>() : described.of(cluster));
         HelmRun.Outcome outcome = render(combination, with);
         SortedMap<String, String> manifests = expected.join();
         if (outcome.isRefused() || known) {

@@ -175,6 +175,9 @@ class ParityTest {
                 for (int tries = 0; !valid && tries < 3; tries++) {
                     valid = parity.compare(SwitchPositions.tuned(plain, random));
                 }
+                if (!valid) {
+                    parity.compare(plain);
+                }
             }
         }
 

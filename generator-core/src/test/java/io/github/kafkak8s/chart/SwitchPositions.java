@@ -78,6 +78,11 @@ final class SwitchPositions {
         return positions;
     }
 
+    /** How many ways there are if a chart offers all switches. */
+    static int allWays() {
+        return WAYS.stream().mapToInt(List::size).sum();
+    }
+
     private static List<List<Map<String, Object>>> ways(Combination chart) {
         return WAYS.stream()
                 .filter(ways -> !chart.base().chartSwitches().isEmpty())

@@ -3,6 +3,7 @@ package io.github.kafkak8s.chart;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.github.kafkak8s.chart.values.ChartValue;
@@ -58,7 +59,7 @@ class SwitchUpgradeTest {
                 .first()
                 .asString()
                 .startsWith(QUESTION)
-                .endsWith("defaults: controller.enabled");
+                .endsWith("defaults: controller.enabled. If you changed them on purpose, see the other problems");
     }
 
     @ParameterizedTest
@@ -66,6 +67,7 @@ class SwitchUpgradeTest {
             resources.requests.cpu: '2'                                       |                          | resources.requests.cpu from 2 to 100m
             controller.enabled: true, controller.resources.limits.memory: 8Gi | controller.enabled: true | controller.resources.limits.memory from 8Gi
             controller.enabled: true, controller.replicaCount: 5              | controller.enabled: true | controller.replicaCount
+            openshift: true                                                   |                          | openshift
             replicaCount: 1                                                   |                          | replicaCount
             storage.className: ssd                                            |                          | storage.className
             storage.persistent: false                                         |                          | storage.persistent
@@ -145,7 +147,7 @@ class SwitchUpgradeTest {
     void accessFromOutsideNamesItsValues(String after, String advice) throws IOException {
         assertThat(String.join("\n", problems(OUTSIDE, TLS + ", " + after)))
                 .contains(advice, "add clients:kafka-broker:external to")
-                .doesNotContain("descri", "listeners.external");
+                .doesNotContain("descri", "listeners.external", "$((");
     }
 
     @ParameterizedTest
@@ -159,12 +161,13 @@ class SwitchUpgradeTest {
                 .last()
                 .asString()
                 .startsWith("kafka: TLS would be turned " + turned + ".")
-                .contains("Keep tls.enabled at " + hadTls, "only in Java, with TlsStep")
+                .contains("Keep tls.enabled at " + hadTls)
                 .contains("--dry-run=server --set 'acceptedChanges={encryption:kafka,clients:kafka-broker:client}'")
-                .endsWith("\"kubectl delete statefulset --cascade=orphan -n kafka --ignore-not-found kafka-broker"
-                        + " kafka-controller && kubectl delete pod -n kafka --ignore-not-found kafka-broker-0"
-                        + " kafka-broker-1 kafka-broker-2 kafka-controller-0 kafka-controller-1 kafka-controller-2\"."
-                        + " Then repeat the last upgrade without --dry-run=server");
+                .endsWith(
+                        "\"kubectl delete statefulset --cascade=orphan -n kafka --ignore-not-found kafka-broker"
+                                + " kafka-controller && kubectl delete pod -n kafka --ignore-not-found kafka-broker-0"
+                                + " kafka-broker-1 kafka-broker-2 kafka-controller-0 kafka-controller-1 kafka-controller-2\"."
+                                + " Then repeat the last upgrade without --dry-run=server. Finally, reset acceptedChanges with the command in its notes");
         assertThat(problems(before, Left.CLAIMS, after)).isEqualTo(problems);
         assertThat(problems(before, Left.CLAIMS, after, "encryption:kafka", "clients:kafka-broker:client"))
                 .isEmpty();
@@ -177,6 +180,47 @@ class SwitchUpgradeTest {
                 .first()
                 .asString()
                 .contains("existing data in /logs on claim data-kafka-broker-0. Keep storage.persistent at true.");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            replicaCount: 3          | controller.enabled: true                             | controller.enabled to false and replicaCount to 3.
+            replicaCount: 1          | replicaCount: 3                                      | controller.enabled to false and replicaCount to 1.
+            controller.enabled: true | replicaCount: 3                                      | controller.enabled to true and controller.replicaCount to 3.
+            controller.enabled: true | controller.enabled: true, controller.replicaCount: 5 | controller.enabled to true and controller.replicaCount to 3.
+            """)
+    void anInstallationMustFitTheClaimsThatAreLeft(String before, String after, String advice) throws IOException {
+        Map<String, String> files = KnownObjects.atInstallation(ChartFolder.files(BASE), claims(before));
+
+        assertThat(problems(files, after)).singleElement().asString().contains("To keep the data, set " + advice);
+        assertThat(problems(files, after, "coordination:kafka")).isEmpty();
+        assertThat(problems(files, before)).isEmpty();
+    }
+
+    @Test
+    void claimsAloneHaveNoNodeIds() throws IOException {
+        List<HasMetadata> running = running("", Left.ALL);
+        running.addAll(claims(DEDICATED));
+
+        assertThat(problems(KnownObjects.in(ChartFolder.files(BASE), running), DEDICATED))
+                .singleElement()
+                .asString()
+                .contains("from combined mode to dedicated controllers");
+    }
+
+    @Test
+    void theStepsOfABreakWorkAfterAScaleDown() throws IOException {
+        String[] tokens = {"encryption:kafka", "fewer-brokers:kafka-broker:3", "clients:kafka-broker:client"};
+        String after = DEDICATED + ", " + TLS;
+
+        for (Left left : List.of(Left.ALL, Left.CLAIMS)) {
+            List<HasMetadata> running = running(DEDICATED, left);
+            running.addAll(claims(DEDICATED + ", replicaCount: 5"));
+            Map<String, String> files = KnownObjects.in(ChartFolder.files(BASE), running);
+
+            assertThat(String.join("\n", problems(files, after))).contains(tokens);
+            assertThat(problems(files, after, tokens)).isEmpty();
+        }
     }
 
     @Test
@@ -226,7 +270,10 @@ class SwitchUpgradeTest {
     }
 
     private List<String> problems(String before, Left left, String after, String... accepted) throws IOException {
-        Map<String, String> files = KnownObjects.in(ChartFolder.files(BASE), running(before, left));
+        return problems(KnownObjects.in(ChartFolder.files(BASE), running(before, left)), after, accepted);
+    }
+
+    private List<String> problems(Map<String, String> files, String after, String... accepted) throws IOException {
         files.remove("values.schema.json");
         Map<String, Object> values = new TreeMap<>(
                 Trees.map(Yaml.readAll(combination(BASE, after).valuesFile()).get(0)));
@@ -237,6 +284,12 @@ class SwitchUpgradeTest {
                 .lines()
                 .filter(line -> line.startsWith("  "))
                 .map(line -> line.substring(2, line.length() - 1))
+                .toList();
+    }
+
+    private static List<HasMetadata> claims(String values) {
+        return running(values, Left.CLAIMS).stream()
+                .filter(PersistentVolumeClaim.class::isInstance)
                 .toList();
     }
 

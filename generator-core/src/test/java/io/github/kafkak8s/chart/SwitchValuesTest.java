@@ -3,8 +3,16 @@ package io.github.kafkak8s.chart;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.kafkak8s.chart.values.ChartValues;
+import io.github.kafkak8s.model.Brokers;
+import io.github.kafkak8s.model.ChartSwitch;
+import io.github.kafkak8s.model.KafkaCluster;
+import io.github.kafkak8s.model.Metrics;
+import io.github.kafkak8s.model.storage.Storage;
+import io.github.kafkak8s.model.unit.Size;
+import io.github.kafkak8s.resources.ClusterResources;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeAll;
@@ -17,6 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class SwitchValuesTest {
     private static final String READY = "ready-chart";
     private static final String TLS = "tls: {enabled: true, issuer: ca}";
+    private static final String OWN_RULES = "/etc/kafka-k8s-jmx-rules";
 
     @TempDir
     static Path folder;
@@ -55,7 +64,13 @@ class SwitchValuesTest {
             TLS, externalAccess: {enabled: true} | externalAccess.domain: is empty
             TLS, externalAccess: {enabled: true, type: NodePort} | externalAccess.host: is empty, but with TLS
             TLS, externalAccess: {enabled: true, type: Addresses, addresses: ["a:1"]} | has 1 address(es) for 3 broker(s)
-            TLS, externalAccess: {enabled: true, domain: example.com, port: 9092} | externalAccess.port: 9092 is already a port
+            TLS, externalAccess: {enabled: true, domain: example.com, port: 9092} | externalAccess.port: 9092 is reserved
+            TLS, externalAccess: {enabled: true, domain: a.com, host: b.com} | externalAccess.host: has no effect with the type LoadBalancer
+            TLS, externalAccess: {enabled: true, type: NodePort, host: b.com, annotations: {a: b}} | Set externalAccess.type to LoadBalancer
+            TLS, networkPolicy: {enabled: false}, externalAccess: {enabled: true, domain: a.com, peers: [{ipBlock: {cidr: 10.0.0.0/8, except: [10.1.0.0/16]}}]}\
+             | externalAccess.peers: have no effect without NetworkPolicies
+            listeners: {client: {peers: [{ipBlock: {cidr: 10.0.0.0/8, except: [11.1.0.0/16]}}]}} | listeners.client.peers: the exception 11.1.0.0/16
+            metrics: {enabled: true, dashboard: {enabled: true}}, commonAnnotations: {k8s-sidecar-target-directory: a} | is set by the chart
             """)
     void valuesThatDoNotFitAreRefused(String values, String problem) throws IOException {
         assertThat(render(chart, values).refusal()).contains(problem);
@@ -98,6 +113,82 @@ class SwitchValuesTest {
         assertThat(whole.render("orders", "shop", values).yaml()).contains("orders-controller", "8Gi", "100Gi");
         assertThat(whole.render("orders", "shop", uncommented).yaml())
                 .contains("kind: PodMonitor", "shop-kafka-credentials");
+    }
+
+    @Test
+    void theReadyMadeChartOffersEverySwitch() {
+        KafkaCluster ready = ChartBases.all().get(READY);
+
+        assertThat(ready.chartSwitches()).containsExactlyInAnyOrder(ChartSwitch.values());
+        assertThat(SwitchPositions.single(Combination.defaults(ready))).hasSize(SwitchPositions.allWays());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            externalAccess: {type: NodePort, host: a.example.com} | externalAccess.enabled is false, so these values have no effect: host, type
+            service: {type: LoadBalancer} | service.type is LoadBalancer, but the brokers advertise
+            TLS, superUsers: [ops] | --entity-type users --entity-name USER
+            TLS, externalAccess: {enabled: true, type: NodePort, host: a, peers: [{ipBlock: {cidr: 10.0.0.0/8}}]} | an ipBlock may not match
+            """)
+    void theNotesSayWhatAValueDoesNotDo(String values, String note) throws IOException {
+        assertThat(render(withNotes, values).yaml()).contains(note);
+        assertThat(render(withNotes, "TLS, heap: ''").yaml())
+                .contains("SASL_SSL")
+                .doesNotContain(note);
+    }
+
+    @Test
+    void theLabelOfGrafanaIsThereOnce() throws IOException {
+        Parity parity = new Parity(chart);
+        Combination dashboard = Combination.defaults(ChartBases.all().get(READY))
+                .with("metrics.enabled", true)
+                .with("metrics.dashboard.enabled", true);
+
+        for (String path : List.of("metrics.labels", "commonLabels")) {
+            assertThat(parity.compare(dashboard.with(path, Map.of("grafana_dashboard", "1"))))
+                    .isTrue();
+        }
+        parity.assertParity();
+    }
+
+    @Test
+    void theStartScriptLooksForOwnRulesWhereTheyAreMounted() throws IOException {
+        String yaml = render(chart, "metrics: {enabled: true, existingConfigMap: rules}")
+                .yaml();
+
+        assertThat(yaml).contains("mountPath: " + OWN_RULES, "[ ! -d " + OWN_RULES + " ]");
+    }
+
+    @Test
+    void aDescriptionWithOwnRulesNamesThemInItsChart() throws IOException {
+        KafkaCluster cluster = KafkaCluster.named("own")
+                .metrics(Metrics.javaAgent())
+                .monitoring(all -> all.exporterConfig("kafka-jmx"));
+        Map<String, String> own = Chart.of(cluster, ChartFolder.INFO, ClusterResources::of);
+        Parity parity = new Parity(ChartFolder.of(own, folder.resolve("own")));
+        Combination other = Combination.defaults(cluster).with("metrics.existingConfigMap", "other");
+
+        assertThat(own.get("README.md")).contains("the ConfigMap `kafka-jmx`");
+        assertThat(parity.compareWithSchema(other)).isTrue();
+        assertThat(parity.compareWithSchema(other.with("metrics.enabled", false)))
+                .isTrue();
+        parity.assertParity();
+    }
+
+    @Test
+    void aValueMayHaveAnEffectOnlyWithASwitch() throws IOException {
+        KafkaCluster cluster = KafkaCluster.named("tuned")
+                .brokers(
+                        Brokers.of(3).storage(Storage.claim(Size.gibibytes(100)).storageClass("ssd")))
+                .chartSwitches(ChartSwitch.CONTROLLERS);
+        Parity parity = new Parity(
+                ChartFolder.of(Chart.of(cluster, ChartFolder.INFO, ClusterResources::of), folder.resolve("tuned")));
+        Combination slow = Combination.defaults(cluster).with("global.defaultStorageClass", "slow");
+
+        assertThat(parity.compareWithSchema(slow)).isTrue();
+        assertThat(parity.compareWithSchema(slow.with("controller.enabled", true)))
+                .isTrue();
+        parity.assertParity();
     }
 
     @Test

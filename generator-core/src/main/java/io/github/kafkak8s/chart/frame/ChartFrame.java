@@ -9,6 +9,7 @@ import io.github.kafkak8s.chart.values.ChartValue;
 import io.github.kafkak8s.chart.values.ChartValues;
 import io.github.kafkak8s.check.Check;
 import io.github.kafkak8s.layout.Sha256;
+import io.github.kafkak8s.model.ChartSwitch;
 import io.github.kafkak8s.model.KafkaCluster;
 import io.github.kafkak8s.yaml.Yaml;
 import java.io.IOException;
@@ -89,7 +90,9 @@ public final class ChartFrame {
 
     private static int longestName(KafkaCluster cluster) {
         int longest = LONGEST_RELEASE;
-        while (longest > 1 && !Check.problems(cluster.name("a".repeat(longest))).isEmpty()) {
+        // The templates check the names that switches add.
+        KafkaCluster plain = cluster.chartSwitches(new ChartSwitch[0]);
+        while (longest > 1 && !Check.problems(plain.name("a".repeat(longest))).isEmpty()) {
             longest--;
         }
         return longest;

@@ -173,6 +173,10 @@ final class FrameContext {
             needed.add("the Prometheus operator, unless you set `metrics.podMonitor.enabled` and"
                     + " `metrics.prometheusRule.enabled` to false");
         }
+        cluster.monitoring()
+                .exporterConfig()
+                .ifPresent(name ->
+                        needed.add("the ConfigMap `" + name + "`, or the one named in `metrics.existingConfigMap`"));
         layout.inherited()
                 .flatMap(Inherited::passwords)
                 .ifPresent(secret -> needed.add(

@@ -73,8 +73,8 @@ final class FrameStorage {
                     + " is in emptyDir volumes and is lost. Delete the claims before you install again, because the new"
                     + " cluster would not recognize the topics on them.";
         }
-        return "helm uninstall keeps the PersistentVolumeClaims. If you install the chart again with the same name and"
-                + " namespace, Kafka uses the existing data"
+        return "helm uninstall keeps the PersistentVolumeClaims. If you install the chart again with the same name,"
+                + " namespace and values, Kafka uses the existing data"
                 + (brokers.stream().anyMatch(FrameStorage::isEmptyDir)
                         ? ", except for data in emptyDir volumes."
                         : ".");

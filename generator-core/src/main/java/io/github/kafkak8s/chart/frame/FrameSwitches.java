@@ -8,6 +8,7 @@ import io.github.kafkak8s.check.provisioning.ApplicationRules;
 import io.github.kafkak8s.config.StartScripts;
 import io.github.kafkak8s.config.security.TlsConfig;
 import io.github.kafkak8s.layout.Layout;
+import io.github.kafkak8s.layout.Port;
 import io.github.kafkak8s.layout.TlsSecret;
 import io.github.kafkak8s.model.ChartSwitch;
 import io.github.kafkak8s.model.KafkaCluster;
@@ -18,7 +19,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** The variables of the frame's templates in a chart with switches. */
@@ -41,9 +44,9 @@ final class FrameSwitches {
         context.putAll(new FrameContext(on.cluster(), values).map());
         context.put("off", off);
         context.put("needs", needs(values));
-        context.put(
-                "takenPorts",
-                ListenerRules.TAKEN_PORTS.keySet().stream().sorted().toList());
+        Set<Integer> taken = new TreeSet<>(ListenerRules.TAKEN_PORTS.keySet());
+        Port.of(cluster.brokers().pods().additions()).forEach(port -> taken.add(port.number()));
+        context.put("takenPorts", taken);
         context.put("nodeIp", StartScripts.NODE_IP_VARIABLE);
         context.put("longestStatefulSet", NameRules.LONGEST_STATEFUL_SET);
         context.put("longestLabel", NameRules.LONGEST_LABEL);

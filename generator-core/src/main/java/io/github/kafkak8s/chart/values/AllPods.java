@@ -79,6 +79,7 @@ final class AllPods {
                 .doc("Labels of all pods, and of all objects except PersistentVolumeClaims."
                         + " Pods restart when these labels change.")
                 .schema(Schemas.labels(labels.ofSome()))
+                .onDashboard(cluster)
                 .entries(
                         cluster.metadata().labels(),
                         (before, setting) -> before.metadata(Copy.with(before.metadata(), Metadata::labels, setting)));

@@ -58,7 +58,7 @@ final class ExternalAccessValues {
                         listener.port(),
                         (before, port) ->
                                 ListenerValues.changed(before, EXTERNAL, one -> Copy.with(one, Listener::port, port)));
-        ListenerValues.peers(rows, listener, "this listener");
+        ListenerValues.peers(rows, listener, "this listener", true);
         ListenerValues.domain(rows, EXTERNAL, BALANCERS);
         ListenerValues.nodePorts(rows, listener, NODE_PORTS);
         rows.at("addresses", "addresses of the brokers")

@@ -36,7 +36,7 @@ final class ListenerValues {
         for (Listener listener : Layout.of(cluster).clientListeners()) {
             String name = listener.name();
             Rows rows = all.in("listeners." + name + ".");
-            peers(rows, listener, "port " + listener.port());
+            peers(rows, listener, "port " + listener.port(), listener.access() instanceof Access.NodePorts);
             if (listener.access() instanceof Access.NodePorts ports) {
                 nodePorts(rows, listener, ports);
             } else if (listener.access() instanceof Access.ByName names) {
@@ -45,12 +45,15 @@ final class ListenerValues {
         }
     }
 
-    static void peers(Rows rows, Listener listener, String port) {
+    static void peers(Rows rows, Listener listener, String port, boolean mayHaveNodePorts) {
         String name = listener.name();
         rows.at("peers", "peers of the listener " + name)
                 .doc("Clients that may connect to " + port + ", in addition to the cluster's own pods."
                         + " Each entry is a namespaceSelector, podSelector or ipBlock, as in a NetworkPolicy. An empty podSelector"
-                        + " selects all pods in the release's namespace. An empty list allows all clients.")
+                        + " selects all pods in the release's namespace. An empty list or null allows all clients."
+                        + (mayHaveNodePorts
+                                ? " Node ports may hide the addresses of clients, so an ipBlock may not match."
+                                : ""))
                 .schema(Peers.schema())
                 .probes(Peers.probes().toArray())
                 .trees(

@@ -1,5 +1,6 @@
 package io.github.kafkak8s.chart.values;
 
+import io.github.kafkak8s.chart.template.Type;
 import io.github.kafkak8s.chart.values.schema.Schemas;
 import io.github.kafkak8s.check.Check;
 import io.github.kafkak8s.model.ChartSwitch;
@@ -35,18 +36,18 @@ final class MonitoringValues {
         }
         ImageValues.addTo(all, cluster, ImageValues.METRICS);
         Rows parts = isOffered ? rows.needing("metrics.enabled") : rows;
-        if (isOffered) {
+        Optional<String> own = cluster.monitoring().exporterConfig();
+        if (isOffered || own.isPresent()) {
             parts.at("existingConfigMap", "own rules of the JMX exporter")
                     .doc(
                             "Existing ConfigMap with your own configuration of the JMX exporter's agent, in the key jmx-exporter.yaml."
-                                    + " The file must not contain jmxUrl or hostPort. Leave empty to use the chart's rules, which its alerts"
-                                    + " and its dashboard need.")
-                    .schema(Schemas.OPTIONAL_DNS_NAME)
+                                    + " The file must not contain jmxUrl or hostPort."
+                                    + (isOffered
+                                            ? " Leave empty to use the chart's rules, which its alerts and its dashboard need."
+                                            : ""))
+                    .schema(isOffered ? Schemas.OPTIONAL_DNS_NAME : Schemas.DNS_NAME)
                     .probes("rules-a", "rules-b.example")
-                    .optional(
-                            Optional.empty(),
-                            (before, name) -> changed(
-                                    before, to -> name.map(to::exporterConfig).orElse(to)));
+                    .text(isOffered ? Type.OPTIONAL : Type.TEXT, own.orElse(""), MonitoringValues::withOwnRules);
         }
         Monitoring monitoring = cluster.monitoring();
         if (monitoring.discovery() == Discovery.POD_MONITOR) {
@@ -78,6 +79,7 @@ final class MonitoringValues {
                             "Labels of the PodMonitor, the PrometheusRule and the dashboard ConfigMap. Prometheus and Grafana"
                                     + " select these objects by their labels.")
                     .schema(Schemas.labels(Set.of()))
+                    .onDashboard(cluster)
                     .entries(monitoring.labels(), (before, labels) -> changed(before, to -> to.labels(labels)));
         }
     }
@@ -89,6 +91,12 @@ final class MonitoringValues {
         } else {
             row.enabled(before -> changed(before, to -> set.apply(to, false)));
         }
+    }
+
+    private static KafkaCluster withOwnRules(KafkaCluster cluster, String configMap) {
+        return configMap.isEmpty() || cluster.metrics() instanceof Metrics.None
+                ? cluster
+                : changed(cluster, before -> before.exporterConfig(configMap));
     }
 
     private static KafkaCluster without(KafkaCluster cluster) {

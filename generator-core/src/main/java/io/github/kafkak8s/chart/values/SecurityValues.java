@@ -16,7 +16,7 @@ import java.util.function.BiFunction;
 /** The values of certificates, users and administrators. */
 final class SecurityValues {
     private static final String ATTRIBUTE =
-            "(CN|OU|O|L|ST|C|DC|UID|STREET)=[A-Za-z0-9._@-]([A-Za-z0-9 ._@-]*[A-Za-z0-9._@-])?";
+            "(CN|OU|O|L|ST|C|DC|UID|STREET)=[A-Za-z0-9*._@-]([A-Za-z0-9 *._@-]*[A-Za-z0-9*._@-])?";
 
     private static final String SUBJECT = ATTRIBUTE + "(," + ATTRIBUTE + ")*";
     private static final String ENABLED = "tls.enabled";
@@ -123,7 +123,8 @@ final class SecurityValues {
                                 + " To see it, run openssl x509 -in tls.crt -noout -subject -nameopt RFC2253.")
                 .schema(Schemas.pattern(
                         "^(" + SUBJECT + ")?$",
-                        "a certificate subject without spaces after commas, such as CN=kafka,O=shop"))
+                        "a certificate subject such as CN=kafka,O=shop, without spaces after commas. It can have the attributes CN, OU, O,"
+                                + " L, ST, C, DC, UID and STREET, made of letters, digits, spaces and *._@-"))
                 .probes("CN=subject-a", "CN=subject-b,O=probe")
                 .text(Type.TEXT, "", certificates(Certificates.OfSecret.class, Certificates.OfSecret::subject));
         rows.at("users", "users")

@@ -5,6 +5,7 @@ import io.github.kafkak8s.chart.template.Type;
 import io.github.kafkak8s.chart.values.schema.Schemas;
 import io.github.kafkak8s.chart.values.trees.Trees;
 import io.github.kafkak8s.model.KafkaCluster;
+import io.github.kafkak8s.resources.monitoring.MonitoringObjects;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -26,6 +27,7 @@ final class ValueBuilder {
     private boolean immutable;
     private boolean isSwitch;
     private final Optional<String> needs;
+    private Optional<String> hidden = Optional.empty();
     private Map<String, Object> schema = Map.of();
     private final List<Object> probes = new ArrayList<>();
 
@@ -115,12 +117,20 @@ final class ValueBuilder {
         add(Type.MAP, new TreeMap<>(standard), setting -> new TreeMap<>(Trees.texts(setting)), set);
     }
 
+    /** Labels that reach the dashboard, whose own label wins. Without a probe that has it, templates would write its key twice. */
+    ValueBuilder onDashboard(KafkaCluster cluster) {
+        this.hidden = Optional.of(MonitoringObjects.DASHBOARD)
+                .filter(key -> cluster.monitoring().hasDashboard());
+        return this;
+    }
+
     /** Labels or annotations, with probes that no other value has. */
     void entries(Map<String, String> standard, BiFunction<KafkaCluster, SortedMap<String, String>, KafkaCluster> set) {
         String name = path.toLowerCase(Locale.ROOT);
-        probes(Map.of("probe-" + name, "a", "probe.example.com/" + name, "two words"))
-                .probes(Map.of("other-" + name, ""), Map.of())
-                .map(standard, set);
+        Map<String, String> first =
+                new TreeMap<>(Map.of("probe-" + name, "a", "probe.example.com/" + name, "two words"));
+        hidden.ifPresent(key -> first.put(key, name));
+        probes(first, Map.of("other-" + name, ""), Map.of()).map(standard, set);
     }
 
     void list(List<String> standard, BiFunction<KafkaCluster, List<String>, KafkaCluster> set) {

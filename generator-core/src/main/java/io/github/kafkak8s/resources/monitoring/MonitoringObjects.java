@@ -22,7 +22,8 @@ import java.util.Map;
 /** What Prometheus and Grafana read: a PodMonitor, a PrometheusRule, and a ConfigMap with a dashboard. */
 public final class MonitoringObjects {
     /** By which the sidecar of Grafana's chart finds dashboards. */
-    private static final String DASHBOARD = "grafana_dashboard";
+    /** The label by which Grafana's sidecar finds dashboards. */
+    public static final String DASHBOARD = "grafana_dashboard";
 
     private final Layout layout;
 

@@ -135,6 +135,11 @@ env.{{ $name }}: chooses a garbage collector for every JVM of the pod. The probe
 {{- end }}
 {{- end }}
 {{- end }}
+[% if facts.isValue("metrics.dashboard.enabled") %]
+{{- if and [= ".Values.metrics.enabled " if facts.isValue("metrics.enabled") else "" =].Values.metrics.dashboard.enabled (hasKey (.Values.commonAnnotations | default dict) "k8s-sidecar-target-directory") }}
+commonAnnotations: k8s-sidecar-target-directory is set by the chart, for its dashboard. Remove it
+{{- end }}
+[% endif %]
 {{- /* Other charts have values there, too: what is near to one of ours in an umbrella chart may be theirs. */}}
 {{- range $key, $value := .Values.global }}
 {{- range $name := list[% for name in globals %] "[= name =]"[% endfor %] }}
@@ -146,8 +151,9 @@ global.{{ $key }}: is ignored by this chart. Use global.{{ $name }}
 {{- end }}
 [% for listener in listeners %]
 {{- with .Values.listeners.[= listener.name =].peers }}
+{{- include "[= prefix =].exceptProblems" (list "listeners.[= listener.name =].peers" .) }}
 [% if listener.access == "LoadBalancers" %]
-{{- if and (not $.Values.networkPolicy.enabled) (ne (len .) (include "[= prefix =].sourceRanges" . | fromJsonArray | len)) }}
+{{- if and (not $.Values.networkPolicy.enabled) (include "[= prefix =].needsPolicies" .) }}
 [% elif listener.access in ["NodePorts", "Gateway"] %]
 {{- if not $.Values.networkPolicy.enabled }}
 [% else %]

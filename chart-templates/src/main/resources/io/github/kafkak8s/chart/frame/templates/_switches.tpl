@@ -13,6 +13,33 @@
 {{- ternary (div $size 2 | add1) 0 (gt $size 2) }}
 {{- end }}
 
+{{- /*
+Why an installation does not fit the claims that an earlier release left; else nothing. With other controllers, the brokers would discard
+their topics. Argument: the root.
+*/}}
+{{- define "[= prefix =].otherQuorum" -}}
+{{- $values := include "[= prefix =].valuesPath" . }}
+{{- $names := dict "broker" ([= brokerSets[0].name =]) "controller" (include "[= prefix =].fullname" . | printf "%s-controller") }}
+{{- $counts := dict "broker" 0 "controller" 0 }}
+{{- range (lookup "v1" "PersistentVolumeClaim" .Release.Namespace "").items }}
+{{- $claim := .metadata.name }}
+{{- range $role, $name := $names }}
+{{- if regexMatch (printf "^data-%s-[0-9]+$" $name) $claim }}
+{{- $_ := regexFind "[0-9]+$" $claim | int | add1 | max (get $counts $role) | set $counts $role }}
+{{- end }}
+{{- end }}
+{{- end }}
+{{- $wasDedicated := gt (int $counts.controller) 0 }}
+{{- $voters := $counts.controller | default $counts.broker | int }}
+{{- $isSame := and (eq $wasDedicated .Values.controller.enabled) (eq $voters (include "[= prefix =].quorumSize" . | int)) }}
+{{- $token := print "coordination:" .Release.Name }}
+{{- if and $counts.broker (not $isSame) (not (has $token (.Values.acceptedChanges | default list))) }}
+{{- printf "%s: the volume claims of an earlier release belong to other controllers, so the brokers could discard their topics. " .Release.Name }}
+{{- printf "To keep the data, set %scontroller.enabled to %t and %s%sreplicaCount to %d. " $values $wasDedicated $values (ternary "controller." "" $wasDedicated) $voters }}
+{{- printf "To start empty, use another release name, or first delete those claims. To install anyway, add %s to %sacceptedChanges" $token $values }}
+{{- end }}
+{{- end }}
+
 {{- /* All controllers, as controller.quorum.voters lists them. */}}
 {{- define "[= prefix =].quorumVoters" -}}
 {{- $name := [= brokerSets[0].name =] }}
@@ -162,6 +189,16 @@ config.{{ $key }}: has no effect without TLS. Remove the setting, or set tls.ena
 {{- end }}
 [% if hasExternal %]
 
+{{- /* The keys of externalAccess that differ from their defaults, as JSON. Argument: the root. */}}
+{{- define "[= prefix =].externalSettings" -}}
+{{- $defaults := (.Files.Get "[= knownValues =]" | fromYaml).defaults }}
+{{- $keys := list }}
+{{- range $key, $value := .Values.externalAccess }}
+{{- if print "externalAccess." $key | get $defaults | toJson | ne (toJson $value) }}{{ $keys = append $keys $key }}{{ end }}
+{{- end }}
+{{- toJson $keys }}
+{{- end }}
+
 {{- /* What is wrong with the listener for clients outside, each problem in a line. Argument: the root. */}}
 {{- define "[= prefix =].externalProblems" -}}
 {{- $root := . }}
@@ -177,13 +214,19 @@ externalAccess.enabled: without TLS, anyone who reaches the port could read, wri
 {{- if [= ".Values.metrics.enabled" if facts.isValue("metrics.enabled") else "true" =] }}{{ $taken = append $taken [= metricsPort =] }}{{ end }}
 [% endif %]
 {{- if has (int $access.port) $taken }}
-externalAccess.port: {{ int $access.port }} is already a port of the brokers. Use a different port, such as 9094
+externalAccess.port: {{ int $access.port }} is reserved for another purpose in the pods. Use a different port, such as 9094
+{{- end }}
+{{- $types := dict "domain" "LoadBalancer" "annotations" "LoadBalancer" "host" "NodePort" "firstNodePort" "NodePort" "addresses" "Addresses" }}
+{{- range include "[= prefix =].externalSettings" . | fromJsonArray }}
+{{- if get $types . | default $access.type | ne $access.type }}
+externalAccess.{{ . }}: has no effect with the type {{ $access.type }}. Set externalAccess.type to {{ get $types . }}, or remove this value
+{{- end }}
 {{- end }}
 {{- $services := list (print $lastPod "-external") }}
 {{- $isLimited := and $access.peers (not .Values.networkPolicy.enabled) }}
 {{- if eq $access.type "LoadBalancer" }}
 {{- $services = include "[= prefix =].fullname" . | printf "%s-bootstrap-external" | append $services }}
-{{- $isLimited = and $isLimited (ne (len $access.peers) (include "[= prefix =].sourceRanges" $access.peers | fromJsonArray | len)) }}
+{{- $isLimited = and $isLimited (include "[= prefix =].needsPolicies" $access.peers) }}
 {{- if not $access.domain }}
 externalAccess.domain: is empty, but each load balancer needs a DNS name. Set a domain such as kafka.example.com, or set externalAccess.type to NodePort or Addresses
 {{- else if gt (print $lastPod "." $access.domain | len) [= longestHost =] }}
@@ -217,6 +260,7 @@ externalAccess.addresses: {{ . }} is not an address that clients can connect to.
 {{- if $isLimited }}
 externalAccess.peers: have no effect without NetworkPolicies, so anyone could connect. Set networkPolicy.enabled to true, or set the peers to []
 {{- end }}
+{{- include "[= prefix =].exceptProblems" (list "externalAccess.peers" $access.peers) }}
 {{- range $services }}
 {{- if gt (len .) [= longestLabel =] }}
 externalAccess.enabled: the Service name {{ . }} has more than [= longestLabel =] characters, which Kubernetes rejects. Use a shorter release name, or set fullnameOverride

@@ -12,6 +12,13 @@
 {{- $problems = concat (.forgottenValues | default list) $problems | uniq }}
 [% endif %]
 {{- end }}
+[% if facts.isSwitch("controller.enabled") %]
+{{- /* Only a real cluster lists kinds. Libraries that merely render would try to reach one for a lookup. */}}
+{{- $hasCluster := .Capabilities.APIVersions.Has "v1/PersistentVolumeClaim" }}
+{{- if not (or (not $hasCluster) .Release.IsUpgrade .foreignProblems[= " (not .Values.storage.persistent)" if facts.isSwitch("storage.persistent") else "" =]) }}
+{{- $problems = include "[= prefix =].otherQuorum" . | list | compact | concat $problems }}
+{{- end }}
+[% endif %]
 {{- with $problems }}
 {{- $subchart := ternary "" (include "[= prefix =].valuesPath" $ | trimSuffix "." | printf "%s: ") $.Chart.IsRoot }}
 {{- fail (printf "%s%d problem(s)\n  %s." $subchart (len .) (join ".\n  " .)) }}

@@ -118,9 +118,12 @@ public final class ConfigSchema {
         if (!setting.choices().isEmpty()) {
             String words = "(" + String.join("|", setting.choices()).replace("+", "\\+") + ")";
             String more = setting.type().equals("LIST") ? "( *, *" + words + ")*" : "";
-            return Schemas.pattern(
+            Map<String, Object> schema = Schemas.pattern(
                     "^" + (setting.isOptional() ? "(" + words + more + ")?" : words + more) + "$" + REFERENCE,
                     (more.isEmpty() ? "one of " : "one or more of ") + String.join(", ", setting.choices()));
+            // For the completion in editors.
+            schema.put("examples", setting.choices());
+            return schema;
         }
         return switch (setting.type()) {
             case "BOOLEAN" -> setting.patterns().isEmpty() ? Schemas.reference("flag") : flag(setting.patterns());

@@ -106,6 +106,9 @@ public final class Spellings {
         return Schemas.ordered(
                 TYPE,
                 "string",
+                // Editors do not offer the words of a condition.
+                "examples",
+                words,
                 "if",
                 Schemas.ordered("pattern", "^(" + String.join("|", others) + ")$"),
                 "else",

@@ -41,10 +41,10 @@ public final class Users {
         }
         fields.put(SECRET, Schemas.DNS_NAME);
         fields.put(PASSWORD_SECRET, Schemas.DNS_NAME);
-        fields.put(
-                "password",
-                Schemas.never(
-                        "removed, because anyone who can read the release would see it. Use passwordSecret, or let the Job generate a password"));
+        Map<String, Object> password = Schemas.never(
+                "removed, because anyone who can read the release would see it. Use passwordSecret, or let the Job generate a password");
+        password.put("doNotSuggest", true);
+        fields.put("password", password);
         return Schemas.listOf(Schemas.closed(fields, "name"));
     }
 
