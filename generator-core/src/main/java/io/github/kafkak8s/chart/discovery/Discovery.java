@@ -153,7 +153,7 @@ public final class Discovery<M> {
 
     /** Whether nothing changes with another setting. Few lenses need more than the first two models to show an effect. */
     private boolean isIdle(Lens<M> lens, Function<M, ?> render) {
-        return Stream.concat(Stream.of(models.get(1)), models.stream())
+        return models.stream()
                 .allMatch(model -> Stream.concat(lens.probes().stream(), Stream.of(lens.standard()))
                         .map(setting -> render.apply(lens.set().apply(model, setting)))
                         .allMatch(render.apply(model)::equals));
