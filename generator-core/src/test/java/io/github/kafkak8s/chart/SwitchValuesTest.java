@@ -170,6 +170,8 @@ class SwitchValuesTest {
 
         assertThat(own.get("README.md")).contains("the ConfigMap `kafka-jmx`");
         assertThat(parity.compareWithSchema(other)).isTrue();
+        assertThat(parity.compareWithSchema(other.with("metrics.existingConfigMap", "")))
+                .isTrue();
         assertThat(parity.compareWithSchema(other.with("metrics.enabled", false)))
                 .isTrue();
         parity.assertParity();

@@ -1,6 +1,5 @@
 package io.github.kafkak8s.chart.values;
 
-import io.github.kafkak8s.chart.template.Type;
 import io.github.kafkak8s.chart.values.schema.Schemas;
 import io.github.kafkak8s.check.Check;
 import io.github.kafkak8s.model.ChartSwitch;
@@ -8,6 +7,7 @@ import io.github.kafkak8s.model.KafkaCluster;
 import io.github.kafkak8s.model.Metrics;
 import io.github.kafkak8s.model.companion.Monitoring;
 import io.github.kafkak8s.model.companion.Monitoring.Discovery;
+import io.github.kafkak8s.records.Copy;
 import io.github.kafkak8s.rewrite.Switched;
 import java.util.Optional;
 import java.util.Set;
@@ -41,13 +41,11 @@ final class MonitoringValues {
             parts.at("existingConfigMap", "own rules of the JMX exporter")
                     .doc(
                             "Existing ConfigMap with your own configuration of the JMX exporter's agent, in the key jmx-exporter.yaml."
-                                    + " The file must not contain jmxUrl or hostPort."
-                                    + (isOffered
-                                            ? " Leave empty to use the chart's rules, which its alerts and its dashboard need."
-                                            : ""))
-                    .schema(isOffered ? Schemas.OPTIONAL_DNS_NAME : Schemas.DNS_NAME)
+                                    + " The file must not contain jmxUrl or hostPort. Leave empty to use the chart's rules"
+                                    + (isOffered ? ", which its alerts and its dashboard need." : "."))
+                    .schema(Schemas.OPTIONAL_DNS_NAME)
                     .probes("rules-a", "rules-b.example")
-                    .text(isOffered ? Type.OPTIONAL : Type.TEXT, own.orElse(""), MonitoringValues::withOwnRules);
+                    .optional(own, MonitoringValues::withOwnRules);
         }
         Monitoring monitoring = cluster.monitoring();
         if (monitoring.discovery() == Discovery.POD_MONITOR) {
@@ -93,10 +91,10 @@ final class MonitoringValues {
         }
     }
 
-    private static KafkaCluster withOwnRules(KafkaCluster cluster, String configMap) {
-        return configMap.isEmpty() || cluster.metrics() instanceof Metrics.None
+    private static KafkaCluster withOwnRules(KafkaCluster cluster, Optional<String> configMap) {
+        return cluster.metrics() instanceof Metrics.None
                 ? cluster
-                : changed(cluster, before -> before.exporterConfig(configMap));
+                : changed(cluster, before -> Copy.with(before, Monitoring::exporterConfig, configMap));
     }
 
     private static KafkaCluster without(KafkaCluster cluster) {
