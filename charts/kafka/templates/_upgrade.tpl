@@ -52,6 +52,33 @@ Argument: the root.
 {{- end }}
 {{- end }}
 
+{{- /*
+Why an installation does not fit the claims that an earlier release left; else nothing. With other controllers, the brokers would discard
+their topics. Argument: the root.
+*/}}
+{{- define "kafka-k8s.kafka.otherQuorum" -}}
+{{- $values := include "kafka-k8s.kafka.valuesPath" . }}
+{{- $names := dict "broker" (printf "%s-broker" (include "kafka-k8s.kafka.fullname" .)) "controller" (include "kafka-k8s.kafka.fullname" . | printf "%s-controller") }}
+{{- $counts := dict "broker" 0 "controller" 0 }}
+{{- range (lookup "v1" "PersistentVolumeClaim" .Release.Namespace "").items }}
+{{- $claim := .metadata.name }}
+{{- range $role, $name := $names }}
+{{- if regexMatch (printf "^data-%s-[0-9]+$" $name) $claim }}
+{{- $_ := regexFind "[0-9]+$" $claim | int | add1 | max (get $counts $role) | set $counts $role }}
+{{- end }}
+{{- end }}
+{{- end }}
+{{- $wasDedicated := gt (int $counts.controller) 0 }}
+{{- $voters := $counts.controller | default $counts.broker | int }}
+{{- $isSame := and (eq $wasDedicated .Values.controller.enabled) (eq $voters (include "kafka-k8s.kafka.quorumSize" . | int)) }}
+{{- $token := print "coordination:" .Release.Name }}
+{{- if and $counts.broker (not $isSame) (not (has $token (.Values.acceptedChanges | default list))) }}
+{{- printf "%s: the volume claims of an earlier release belong to other controllers, so the brokers could discard their topics. " .Release.Name }}
+{{- printf "To keep the data, set %scontroller.enabled to %t and %s%sreplicaCount to %d. " $values $wasDedicated $values (ternary "controller." "" $wasDedicated) $voters }}
+{{- printf "To start empty, use another release name, or first delete those claims. To install anyway, add %s to %sacceptedChanges" $token $values }}
+{{- end }}
+{{- end }}
+
 {{- /* Problems of an upgrade, as a JSON array. Argument: the root. */}}
 {{- define "kafka-k8s.kafka.upgrade" -}}
 {{- $after := include "kafka-k8s.kafka.rendered" . | fromJson }}
@@ -70,6 +97,15 @@ Argument: the root.
 {{- $_ := set $before .metadata.name (dict "set" . "files" (lookup "v1" "ConfigMap" $.Release.Namespace (include "kafka-k8s.kafka.configMap" . | default "-")).data) }}
 {{- end }}
 {{- end }}
+{{- /* Once a break has stopped the pods, only claims show how many there were, and a scale-down has left some behind. */}}
+{{- $scaledDown := list }}
+{{- range $name, $running := $before }}
+{{- $count := int $running.set.spec.replicas }}
+{{- $next := printf "data-%s-%d" $name $count }}
+{{- $left := lookup "v1" "PersistentVolumeClaim" $.Release.Namespace $next }}
+{{- if $left }}{{ $scaledDown = printf "fewer-brokers:%s:%d" $name $count | append $scaledDown }}{{ end }}
+{{- end }}
+{{- $_ := set . "scaledDown" $scaledDown }}
 {{- /* For NOTES.txt. */}}
 {{- $_ := include "kafka-k8s.kafka.restarts" (dict "before" $before "after" $after) | set . "restarts" }}
 {{- $users := include "kafka-k8s.kafka.users" . | fromJson }}

@@ -9,33 +9,6 @@
 {{- ternary (div $size 2 | add1) 0 (gt $size 2) }}
 {{- end }}
 
-{{- /*
-Why an installation does not fit the claims that an earlier release left; else nothing. With other controllers, the brokers would discard
-their topics. Argument: the root.
-*/}}
-{{- define "kafka-k8s.kafka.otherQuorum" -}}
-{{- $values := include "kafka-k8s.kafka.valuesPath" . }}
-{{- $names := dict "broker" (printf "%s-broker" (include "kafka-k8s.kafka.fullname" .)) "controller" (include "kafka-k8s.kafka.fullname" . | printf "%s-controller") }}
-{{- $counts := dict "broker" 0 "controller" 0 }}
-{{- range (lookup "v1" "PersistentVolumeClaim" .Release.Namespace "").items }}
-{{- $claim := .metadata.name }}
-{{- range $role, $name := $names }}
-{{- if regexMatch (printf "^data-%s-[0-9]+$" $name) $claim }}
-{{- $_ := regexFind "[0-9]+$" $claim | int | add1 | max (get $counts $role) | set $counts $role }}
-{{- end }}
-{{- end }}
-{{- end }}
-{{- $wasDedicated := gt (int $counts.controller) 0 }}
-{{- $voters := $counts.controller | default $counts.broker | int }}
-{{- $isSame := and (eq $wasDedicated .Values.controller.enabled) (eq $voters (include "kafka-k8s.kafka.quorumSize" . | int)) }}
-{{- $token := print "coordination:" .Release.Name }}
-{{- if and $counts.broker (not $isSame) (not (has $token (.Values.acceptedChanges | default list))) }}
-{{- printf "%s: the volume claims of an earlier release belong to other controllers, so the brokers could discard their topics. " .Release.Name }}
-{{- printf "To keep the data, set %scontroller.enabled to %t and %s%sreplicaCount to %d. " $values $wasDedicated $values (ternary "controller." "" $wasDedicated) $voters }}
-{{- printf "To start empty, use another release name, or first delete those claims. To install anyway, add %s to %sacceptedChanges" $token $values }}
-{{- end }}
-{{- end }}
-
 {{- /* All controllers, as controller.quorum.voters lists them. */}}
 {{- define "kafka-k8s.kafka.quorumVoters" -}}
 {{- $name := printf "%s-broker" (include "kafka-k8s.kafka.fullname" .) }}
@@ -151,11 +124,11 @@ config.{{ $key }}: has no effect without TLS. Remove the setting, or set tls.ena
 {{- /* The keys of externalAccess that differ from their defaults, as JSON. Argument: the root. */}}
 {{- define "kafka-k8s.kafka.externalSettings" -}}
 {{- $defaults := (.Files.Get "known-values.yaml" | fromYaml).defaults }}
-{{- $keys := list }}
+{{- $changed := list }}
 {{- range $key, $value := .Values.externalAccess }}
-{{- if print "externalAccess." $key | get $defaults | toJson | ne (toJson $value) }}{{ $keys = append $keys $key }}{{ end }}
+{{- if print "externalAccess." $key | get $defaults | toJson | ne (toJson $value) }}{{ $changed = append $changed $key }}{{ end }}
 {{- end }}
-{{- toJson $keys }}
+{{- toJson $changed }}
 {{- end }}
 
 {{- /* What is wrong with the listener for clients outside, each problem in a line. Argument: the root. */}}

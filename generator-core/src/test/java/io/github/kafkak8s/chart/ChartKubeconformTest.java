@@ -76,7 +76,8 @@ class ChartKubeconformTest {
     private static Combination valid(Combination defaults, Random random) {
         Combination drawn = defaults;
         for (ChartValue value : defaults.values()) {
-            Combination next = drawn.with(value, FreshSettings.draw(value, random));
+            Combination next =
+                    drawn.with(value, FreshSettings.draw(value, random)).withoutIdle();
             if (Check.problems(next.cluster()).isEmpty()) {
                 drawn = next;
             }

@@ -18,6 +18,7 @@ import io.github.kafkak8s.chart.values.ChartValues;
 import io.github.kafkak8s.chart.values.trees.Trees;
 import io.github.kafkak8s.layout.Layout;
 import io.github.kafkak8s.model.Brokers;
+import io.github.kafkak8s.model.ChartSwitch;
 import io.github.kafkak8s.model.Coordination;
 import io.github.kafkak8s.model.KRaft;
 import io.github.kafkak8s.model.KRaft.Phase;
@@ -312,7 +313,8 @@ class GuardCatalogueTest {
 
     /** A guard lacks the comparisons that its description cannot need. */
     private static Map<String, String> guard(KafkaCluster cluster) {
-        KafkaCluster named = cluster.name("payments");
+        // The chart around this guard has no values for switches.
+        KafkaCluster named = cluster.name("payments").chartSwitches(new ChartSwitch[0]);
         Map<String, String> files =
                 new ChartFrame(named, ChartFolder.INFO, ChartValues.all(named), new TreeMap<>()).files();
         files.keySet().removeIf(name -> !name.matches("templates/_(changes|clients|older-releases)[.]tpl"));

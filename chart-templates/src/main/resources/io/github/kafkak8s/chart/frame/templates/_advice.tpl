@@ -101,13 +101,7 @@ old pods lack; the release; what comes before the names of values.
 {{- $command = printf "%s && kubectl delete certificate,secret %s %s-tls" $command $options (include "[= prefix =].fullname" $root) }}
 {{- end }}
 {{- $tokens := append ($root.Values.acceptedChanges | default list | compact) (print "encryption:" $root.Release.Name) }}
-{{- /* Once the pods are gone, only claims show how many there were, and a scale-down has left some behind. */}}
-{{- range $name, $running := (first .).before }}
-{{- $count := int $running.set.spec.replicas }}
-{{- $next := printf "data-%s-%d" $name $count }}
-{{- $left := lookup "v1" "PersistentVolumeClaim" $root.Release.Namespace $next }}
-{{- if $left }}{{ $tokens = printf "fewer-brokers:%s:%d" $name $count | append $tokens }}{{ end }}
-{{- end }}
+{{- $tokens = concat $tokens ($root.scaledDown | default list) }}
 {{- range last . }}
 {{- if contains "tls.enabled" (index . 2) }}{{ $tokens = append $tokens (printf "%s:%s%s" (first .) (index . 1) (slice . 3 | join "")) }}{{ end }}
 {{- end }}
