@@ -41,6 +41,7 @@ listeners.md:
     Access from outside: [Access]
     Allowed clients: [NetworkPeer]
     Encryption, logins and ACLs: [Security, TlsStep]
+    Users of SASL PLAIN: [PlainUsers]
     Certificates: [Certificates]
     Inherited connections: [Inherited]
 storage.md:

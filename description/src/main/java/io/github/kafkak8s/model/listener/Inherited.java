@@ -21,6 +21,7 @@ import java.util.Optional;
  * @param clientUsers the users that may log in with the {@code PLAIN} mechanism
  * @param brokerLogin how pods log in to brokers
  * @param controllerLogin how pods log in to controllers
+ * @param jaas the Secret with whole JAAS entries, if pods log in to each other with these entries instead of {@code passwords}
  */
 public record Inherited(
         String listener,
@@ -31,8 +32,9 @@ public record Inherited(
         String controllerUser,
         List<String> clientUsers,
         Login brokerLogin,
-        Login controllerLogin) {
-    /** The SASL mechanism with which pods log in to each other, if {@link Inherited#passwords} is set. */
+        Login controllerLogin,
+        Optional<String> jaas) {
+    /** The SASL mechanism with which pods log in to each other, if {@link Inherited#passwords} or {@link Inherited#jaas} is set. */
     public enum Login {
         /** Pods do not log in, and use the protocol {@code PLAINTEXT}. */
         NONE,
@@ -54,9 +56,33 @@ public record Inherited(
         clientUsers = List.copyOf(clientUsers);
     }
 
+    /** For programs that were compiled without {@code jaas}. */
+    public Inherited(
+            String listener,
+            int port,
+            int controllerPort,
+            Optional<String> passwords,
+            String brokerUser,
+            String controllerUser,
+            List<String> clientUsers,
+            Login brokerLogin,
+            Login controllerLogin) {
+        this(
+                listener,
+                port,
+                controllerPort,
+                passwords,
+                brokerUser,
+                controllerUser,
+                clientUsers,
+                brokerLogin,
+                controllerLogin,
+                Optional.empty());
+    }
+
     /**
      * Describes the inter-broker listener of the existing installation. The listener is not encrypted, and requires a login only if you set
-     * {@link #passwords}. If clients also use this listener, add a {@link Listener} with the same name and port.
+     * {@link #passwords} or {@link #jaas}. If clients also use this listener, add a {@link Listener} with the same name and port.
      *
      * <p>Caution: if old and new brokers have no listener in common, replication between them stops, even though all pods are ready.
      *
@@ -100,6 +126,26 @@ public record Inherited(
     }
 
     /**
+     * Makes the pods log in to each other with the JAAS entries of the old pods, without TLS. Use this option instead of {@link #passwords}
+     * and {@link #users} if Bitnami's chart did not install your cluster. The Secret must have these keys:
+     *
+     * <ul>
+     *   <li>{@code broker}, unless brokers have no login
+     *   <li>{@code controller}, if the cluster uses KRaft and controllers have a login
+     * </ul>
+     *
+     * <p>Each key contains a whole entry for the mechanism in {@link #logins}, with {@code username} and {@code password}. For
+     * {@code PLAIN}, the entry also contains every {@code user_NAME}. This includes the clients, if they use the inter-broker listener.
+     *
+     * <p>Caution: anyone who can capture the network traffic can read {@code PLAIN} passwords.
+     *
+     * @param secret the name of an existing Secret in the cluster's namespace
+     */
+    public Inherited jaas(String secret) {
+        return Copy.withPresent(this, Inherited::jaas, secret);
+    }
+
+    /**
      * Sets the user names with which pods log in to brokers and to controllers. Defaults: {@code inter_broker_user} and
      * {@code controller_user}.
      */
@@ -117,8 +163,8 @@ public record Inherited(
     }
 
     /**
-     * Sets the SASL mechanisms with which pods log in to brokers and to controllers, using the {@link #passwords}. Default: {@code PLAIN}
-     * for both. If one of these connections has no login, pass {@link Login#NONE} for it. The Secret then needs no password for that
+     * Sets the SASL mechanisms with which pods log in to brokers and to controllers, using {@link #passwords} or {@link #jaas}.
+     * Default: {@code PLAIN} for both. If one of these connections has no login, pass {@link Login#NONE} for it. The Secret then needs no password for that
      * connection.
      *
      * @param brokers the mechanism between brokers, {@code sasl.mechanism.inter.broker.protocol}

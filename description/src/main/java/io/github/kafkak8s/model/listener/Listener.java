@@ -8,7 +8,7 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * A listener is a port that every broker opens for clients. Each listener has one authentication method.
+ * A listener is a port that every broker opens for clients. Its clients log in with passwords, tokens or certificates, or not at all.
  *
  * @param name the lower-case name of the container port, of the chart values and of the client properties file. Kafka's configuration uses
  *     this name in capital letters.
@@ -19,6 +19,8 @@ import java.util.Optional;
  * @param certificates the listener's own certificates; empty to use the cluster's certificates
  * @param openAccepted whether the listener may be exposed outside Kubernetes without encryption and authentication
  * @param tokens the access tokens that an OAuth listener accepts
+ * @param plainUsers the users that may log in with the {@code PLAIN} mechanism
+ * @param scramSha256Accepted whether a SCRAM listener also accepts {@code SCRAM-SHA-256}
  * @see <a href="https://kafka.apache.org/documentation/#listener_configuration">Kafka: Listener Configuration</a>
  */
 public record Listener(
@@ -29,7 +31,9 @@ public record Listener(
         Optional<Peers> allowed,
         Optional<Certificates> certificates,
         boolean openAccepted,
-        Optional<Tokens> tokens) {
+        Optional<Tokens> tokens,
+        Optional<PlainUsers> plainUsers,
+        boolean scramSha256Accepted) {
     /**
      * The clients that may connect to a listener.
      *
@@ -40,6 +44,19 @@ public record Listener(
             named.forEach(peer -> Objects.requireNonNull(peer, "one of listener.peers is null"));
             named = List.copyOf(named);
         }
+    }
+
+    /** For programs that were compiled without {@code plainUsers}. */
+    public Listener(
+            String name,
+            int port,
+            SecurityProtocol protocol,
+            Access access,
+            Optional<Peers> allowed,
+            Optional<Certificates> certificates,
+            boolean openAccepted,
+            Optional<Tokens> tokens) {
+        this(name, port, protocol, access, allowed, certificates, openAccepted, tokens, Optional.empty(), false);
     }
 
     private Listener(String name, int port, SecurityProtocol protocol) {
@@ -96,7 +113,8 @@ public record Listener(
 
     /**
      * Defines a listener for the existing clients of a cluster that you take over. These clients log in with a user name and password,
-     * without TLS ({@code SASL_PLAINTEXT} with {@code PLAIN} or {@code SCRAM}). Requires {@link Inherited#passwords}.
+     * without TLS ({@code SASL_PLAINTEXT} with {@code PLAIN} or {@code SCRAM}). Requires {@link Security#inherited}. Kafka stores the
+     * {@code SCRAM} users itself. List the {@code PLAIN} users with {@link #plainUsers(PlainUsers)} or {@link Inherited#clientUsers}.
      *
      * <p>Caution: anyone who can capture the network traffic can read {@code PLAIN} passwords. Add a listener with TLS, move the clients to
      * it, and then remove the inherited listener.
@@ -144,9 +162,30 @@ public record Listener(
     /**
      * Gives this listener its own certificates, for example from a public CA for clients outside Kubernetes. Default: the cluster's
      * certificates. If the listener uses mutual TLS, clients need a certificate from the CA in the listener's Secret.
+     *
+     * <p>In a cluster with {@link Security#inherited}, a listener with its own certificates does not require the cluster's certificates.
      */
     public Listener certificates(Certificates certificates) {
         return Copy.withPresent(this, Listener::certificates, certificates);
+    }
+
+    /**
+     * Lets these users log in with the SASL mechanism {@code PLAIN}, in addition to the {@code SCRAM} users. Only for {@link #scram} and
+     * {@link #inherited}. ACLs and {@link Security#superUsers} apply to these users by name. Applications and companions still use
+     * {@code SCRAM-SHA-512}. Default: no such users.
+     *
+     * <p>Caution: a {@code PLAIN} user and a {@code SCRAM} user with the same name have the same permissions.
+     */
+    public Listener plainUsers(PlainUsers users) {
+        return Copy.withPresent(this, Listener::plainUsers, users);
+    }
+
+    /**
+     * Makes a {@link #scram} listener accept {@code SCRAM-SHA-256} in addition to {@code SCRAM-SHA-512}. Kafka stores a user's password
+     * separately for each mechanism. An {@link #inherited} listener always accepts both mechanisms.
+     */
+    public Listener scramSha256() {
+        return Copy.with(this, Listener::scramSha256Accepted, true);
     }
 
     /**
