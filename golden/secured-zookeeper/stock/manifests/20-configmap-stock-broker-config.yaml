@@ -163,9 +163,10 @@ data:
     ssl.truststore.location=/etc/kafka-tls/cluster/ca.crt
     ssl.client.auth=required
     listener.name.client.ssl.client.auth=none
-    listener.name.client.sasl.enabled.mechanisms=SCRAM-SHA-512
+    listener.name.client.sasl.enabled.mechanisms=SCRAM-SHA-512,PLAIN
     listener.name.client.scram-sha-512.sasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule required;
     listener.name.client.scram-sha-512.connections.max.reauth.ms=3600000
+    listener.name.client.plain.sasl.jaas.config=org.apache.kafka.common.security.plain.PlainLoginModule required user_scanner="${plainusers:PLAIN_PASSWORD_client_scanner}";
     zookeeper.ssl.client.enable=true
     zookeeper.clientCnxnSocket=org.apache.zookeeper.ClientCnxnSocketNetty
     zookeeper.ssl.protocol=TLSv1.3
@@ -173,6 +174,7 @@ data:
     zookeeper.ssl.keystore.location=/run/kafka-tls/cluster.pem
     zookeeper.ssl.truststore.type=PEM
     zookeeper.ssl.truststore.location=/etc/kafka-tls/cluster/ca.crt
+    config.providers.plainusers.class=org.apache.kafka.common.config.provider.EnvVarConfigProvider
     authorizer.class.name=kafka.security.authorizer.AclAuthorizer
     super.users=User:CN=stock,OU=kafka
 
@@ -219,6 +221,21 @@ data:
         fi
       done
     done
+    # Kafka reads the users of SASL PLAIN from the environment, with one more config provider.
+    providers=$(sed -n 's/^config[.]providers=\(..*\)/\1,/p' "$config" | tail -n 1)
+    printf 'config.providers=%s\n' "${providers}plainusers" >>"$config"
+    # A container that restarts before its turn in an update lacks new variables. These users cannot log in until then.
+    # password VARIABLE PLACE: escapes each byte, so that JAAS reads quotes and line breaks as they are.
+    password() {
+      bytes=$(printenv "$1" | od -An -v -to1)
+      bytes=$(printf %s "$bytes" | tr -dc 0-7 | sed 's/.../ &/g')
+      case $bytes in
+        " 012") echo "The password in $2 is empty." >&2; exit 1 ;;
+        *" "[23]*) echo "The password in $2 contains characters other than ASCII." >&2; exit 1 ;;
+      esac
+      export "$1=$(printf %s "${bytes% 012}" | tr ' ' '\134')"
+    }
+    password PLAIN_PASSWORD_client_scanner "the key scanner of the Secret stock-users"
 
     # Set here and not in the container: there, each tool run with kubectl exec would use them too.
     export KAFKA_HEAP_OPTS="-Xms4096m -Xmx4096m -XX:+ExitOnOutOfMemoryError"

@@ -28,8 +28,8 @@ spec:
         checksum/admin.properties: ad82bb066aefb61423c005f09bec1958fede1b76cde84412debbaea4ae155754
         checksum/certificates.sh: e693c6779bf0e8aba793509767cb7af3f3bb01542baefd4439cd2f4b462b4f28
         checksum/log4j.properties: c9be7391bf9cc4b9fe3dce831b1af6028320e7540d44961d90725935a7e8514c
-        checksum/server.properties: "07a6efc0362a1840e967c70c4821347534280ddd9be190e47808819366ee394e"
-        checksum/start.sh: bc6585b15b25bbc949a6df892cfee4f1c7656312f29059f33220fa65b6b991a7
+        checksum/server.properties: "7a9197f77fa47aa880d705b6fe9119bffb103d7b7e9511b27a2607c29a20abe1"
+        checksum/start.sh: "559d35ff885e00862f7685a55d55c018623826d7a889d596d5074acab995a5a4"
         kubectl.kubernetes.io/default-container: kafka
       labels:
         app.kubernetes.io/component: broker
@@ -61,6 +61,11 @@ spec:
               fieldPath: metadata.name
         - name: LOG_DIR
           value: /run/kafka/logs
+        - name: PLAIN_PASSWORD_client_scanner
+          valueFrom:
+            secretKeyRef:
+              name: stock-users
+              key: scanner
         imagePullPolicy: IfNotPresent
         lifecycle:
           preStop:

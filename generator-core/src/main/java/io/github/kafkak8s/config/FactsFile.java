@@ -8,7 +8,6 @@ import io.github.kafkak8s.layout.NodeIds;
 import io.github.kafkak8s.layout.PodSet;
 import io.github.kafkak8s.layout.RenderedFormat;
 import io.github.kafkak8s.layout.TlsSecret;
-import io.github.kafkak8s.model.listener.Inherited;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
@@ -47,7 +46,7 @@ final class FactsFile {
         settings.putAll(TlsConfig.of(podSet));
         return Connections.of(
                 settings,
-                podSet.hasCertificates() ? TlsSecret.origin(podSet.cluster()) : "",
-                podSet.layout().inherited().flatMap(Inherited::passwords).orElse(""));
+                podSet.layout().hasCertificates() ? TlsSecret.origin(podSet.cluster()) : "",
+                podSet.layout().inheritedSecret().orElse(""));
     }
 }

@@ -4,6 +4,7 @@ import io.github.kafkak8s.config.lifecycle.NodeTools;
 import io.github.kafkak8s.config.lifecycle.SyncScripts;
 import io.github.kafkak8s.config.security.CertificateScript;
 import io.github.kafkak8s.config.security.InheritedLogins;
+import io.github.kafkak8s.config.security.PlainLogins;
 import io.github.kafkak8s.config.security.TlsConfig;
 import io.github.kafkak8s.layout.Endpoint;
 import io.github.kafkak8s.layout.Names;
@@ -71,6 +72,7 @@ public final class StartScripts {
         Set<String> owned = new TreeSet<>(OWNED_VARIABLES);
         owned.addAll(JvmOptions.of(podSet).keySet());
         owned.addAll(InheritedLogins.names(podSet));
+        owned.addAll(PlainLogins.variables(podSet).keySet());
         if (needsNodeIp(podSet)) {
             owned.add(NODE_IP_VARIABLE);
         }
@@ -129,7 +131,7 @@ public final class StartScripts {
                         lines,
                         CertificateScript.call(podSet) + authorizer(podSet),
                         DataFolders.guard(podSet),
-                        InheritedLogins.clientPasswords(podSet) + format(podSet),
+                        PlainLogins.script(podSet) + InheritedLogins.clientPasswords(podSet) + format(podSet),
                         exports(podSet),
                         ServerProcess.of(podSet));
     }

@@ -30,6 +30,9 @@ public record Connections(Set<String> offers, Set<String> uses) {
 
     private static final Pattern LOGIN = Pattern.compile(" username=\"([^\"]*)\"");
 
+    /** What stands for a whole JAAS entry, whose user only the Secret knows. */
+    private static final Pattern ENTRY = Pattern.compile("\\$\\{env:INHERITED_[A-Z]+_JAAS}");
+
     private Connections() {
         this(new LinkedHashSet<>(), new LinkedHashSet<>());
     }
@@ -109,8 +112,14 @@ public record Connections(Set<String> offers, Set<String> uses) {
         String prefix = "listener.name." + listener.toLowerCase(Locale.ROOT) + ".";
         settings.forEach((key, value) -> {
             Matcher login = LOGIN.matcher(value);
-            if (key.startsWith(prefix) && key.endsWith(".sasl.jaas.config") && login.find()) {
+            if (!key.startsWith(prefix) || !key.endsWith(".sasl.jaas.config")) {
+                return;
+            }
+            if (login.find()) {
                 add("the login " + login.group(1) + " of the Secret " + secret, used);
+            } else if (ENTRY.matcher(value).matches()) {
+                String mechanism = key.substring(prefix.length(), key.indexOf('.', prefix.length()));
+                add("the login with " + mechanism.toUpperCase(Locale.ROOT) + " of the Secret " + secret, used);
             }
         });
     }

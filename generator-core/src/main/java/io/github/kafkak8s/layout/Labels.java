@@ -16,6 +16,9 @@ public final class Labels {
     /** The component of what makes topics, users and ACLs. */
     public static final String TOPICS = "topics";
 
+    /** The component of the pod of {@code helm test}. */
+    public static final String TEST = "test";
+
     /** The component of the pods that write and read for tests. */
     public static final String TEST_CLIENTS = "test-clients";
 

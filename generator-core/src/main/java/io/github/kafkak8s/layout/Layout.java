@@ -143,9 +143,12 @@ public final class Layout {
     }
 
     private boolean logsIn(Function<Inherited, Inherited.Login> how) {
-        return inherited()
-                .filter(before -> before.passwords().isPresent() && how.apply(before) != Inherited.Login.NONE)
-                .isPresent();
+        return inheritedSecret().isPresent() && how.apply(inherited().orElseThrow()) != Inherited.Login.NONE;
+    }
+
+    /** The Secret with which pods log in to those of another installation: passwords, or whole JAAS entries. */
+    public Optional<String> inheritedSecret() {
+        return inherited().flatMap(before -> before.passwords().or(before::jaas));
     }
 
     /** Only an installation that is taken over may have one listener for both. */
@@ -167,9 +170,30 @@ public final class Layout {
         return replication().get(0).protocol() != SecurityProtocol.PLAINTEXT;
     }
 
+    /** Where a chart's test connects as a client. Absent where it has no login for that, and connects as the cluster itself. */
+    public Optional<Listener> testedListener() {
+        List<Listener> listeners = clientListeners();
+        Listener inside = listeners.stream()
+                .filter(listener -> !listener.isOutside())
+                .findFirst()
+                .orElse(listeners.get(0));
+        boolean isClosed = isInheritedWithoutPasswords() && inside.protocol() != SecurityProtocol.PLAINTEXT;
+        return hasLogins() || isClosed ? Optional.empty() : Optional.of(inside);
+    }
+
+    /** Whether the cluster is taken over, and pods log in to each other with JAAS entries or not at all. */
+    public boolean isInheritedWithoutPasswords() {
+        return inherited().filter(before -> before.passwords().isEmpty()).isPresent();
+    }
+
     /** Whether pods have certificates, used already or not. */
     public boolean hasCertificates() {
         return cluster.security().certificates().isPresent();
+    }
+
+    /** Whether anything has certificates: in a cluster that is taken over, listeners may have them before the cluster does. */
+    public boolean hasAnyCertificates() {
+        return brokers().hasCertificates();
     }
 
     /** The applications that need a Secret: those of the description, and the test clients. */

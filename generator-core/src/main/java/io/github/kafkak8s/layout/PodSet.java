@@ -4,6 +4,7 @@ import io.github.kafkak8s.model.Brokers;
 import io.github.kafkak8s.model.KRaft;
 import io.github.kafkak8s.model.KafkaCluster;
 import io.github.kafkak8s.model.PodGroup;
+import io.github.kafkak8s.model.listener.Listener;
 import io.github.kafkak8s.model.pod.Image;
 import io.github.kafkak8s.model.pod.KafkaScripts;
 import java.util.ArrayList;
@@ -82,8 +83,16 @@ public record PodSet(Layout layout, Kind kind, Optional<String> pool, String pat
         return kind != Kind.ZOOKEEPER;
     }
 
+    /** Whether the pods mount certificates: the cluster's, or those of a listener. */
     public boolean hasCertificates() {
-        return layout.hasCertificates() && (isKafka() || layout.isZooKeeperEncrypted());
+        return (layout.hasCertificates() && (isKafka() || layout.isZooKeeperEncrypted()))
+                || clientListeners().stream()
+                        .anyMatch(listener -> listener.certificates().isPresent());
+    }
+
+    /** Where clients connect to these pods. */
+    public List<Listener> clientListeners() {
+        return kind == Kind.BROKER ? layout.clientListeners() : List.of();
     }
 
     /** Whether a majority of the pods keeps the metadata: controllers, ZooKeeper servers, or brokers that are controllers too. */

@@ -12,6 +12,12 @@ import java.util.TreeMap;
 
 /** What clients of a listener with TLS put into their properties: text by path, without any secret. */
 final class ClientFiles {
+    private static final String WITH_PLAIN = """
+            # If your user is one of the listener's PLAIN users, use these two lines instead:
+            #sasl.mechanism=PLAIN
+            #sasl.jaas.config=org.apache.kafka.common.security.plain.PlainLoginModule required username="USER" password="PASSWORD";
+            """;
+
     private ClientFiles() {}
 
     static SortedMap<String, String> of(Layout layout) {
@@ -51,7 +57,7 @@ final class ClientFiles {
                 # Replace USER and PASSWORD with your credentials.
                 sasl.mechanism=SCRAM-SHA-512
                 sasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule required username="USER" password="PASSWORD";
-                """
+                """ + listener.plainUsers().map(users -> WITH_PLAIN).orElse("")
                 : listener.tokens().map(ClientFiles::withToken).orElse("""
                 # client.pem must contain your unencrypted PKCS#8 key, followed by your certificate.
                 ssl.keystore.type=PEM

@@ -1,6 +1,7 @@
 package io.github.kafkak8s.manifests;
 
 import io.github.kafkak8s.config.security.AdminConfig;
+import io.github.kafkak8s.config.security.PlainLogins;
 import io.github.kafkak8s.config.security.TlsConfig;
 import io.github.kafkak8s.layout.Layout;
 import io.github.kafkak8s.layout.Names;
@@ -8,6 +9,7 @@ import io.github.kafkak8s.layout.PodSet;
 import io.github.kafkak8s.layout.TlsSecret;
 import io.github.kafkak8s.model.listener.Access;
 import io.github.kafkak8s.model.listener.Listener;
+import io.github.kafkak8s.model.listener.PlainUsers;
 import io.github.kafkak8s.model.listener.SecurityProtocol;
 import io.github.kafkak8s.model.network.NetworkPeer;
 import io.github.kafkak8s.model.network.Networking;
@@ -38,8 +40,7 @@ final class ClientPage {
         layout.inherited()
                 .ifPresent(inherited -> page.item("For now, the pods connect to each other on port " + inherited.port()
                         + ", as in the previous installation. Remove `inherited(…)` in the last step of the migration to TLS"
-                        + inherited
-                                .passwords()
+                        + layout.inheritedSecret()
                                 .map(secret -> ", and keep the Secret `" + secret + "` until then")
                                 .orElse("")
                         + "."));
@@ -96,10 +97,24 @@ final class ClientPage {
                     peers(layout, listener));
         }
         layout.clientListeners().forEach(listener -> access(page, layout, listener));
-        if (layout.hasCertificates()) {
+        layout.clientListeners().forEach(listener -> mechanisms(page, listener));
+        if (layout.hasAnyCertificates()) {
             properties(page, layout);
             users(page, layout);
         }
+    }
+
+    private static void mechanisms(Page page, Listener listener) {
+        if (listener.scramSha256Accepted()) {
+            page.text("The listener `" + listener.name() + "` also accepts `SCRAM-SHA-256`.");
+        }
+        listener.plainUsers()
+                .ifPresent(users -> page.text("On the listener `" + listener.name() + "`, "
+                        + (users instanceof PlainUsers.Jaas jaas
+                                ? "the users in the key `" + jaas.key() + "`"
+                                : names(PlainLogins.names(listener)))
+                        + " can log in with the mechanism `PLAIN`. The passwords are in the Secret `" + users.secret()
+                        + "`. After you change this Secret, restart the brokers."));
     }
 
     private static void access(Page page, Layout layout, Listener listener) {
@@ -155,7 +170,11 @@ final class ClientPage {
         if (!authorities.isEmpty()) {
             page.text(
                             "Clients need their listener's properties file from the folder `clients`, and the CA certificate. Do not give clients"
-                                    + " access to the Secret, because its private key grants full access to the cluster. To export the CA certificate:")
+                                    + " access to the Secret, because its private key "
+                                    + (layout.hasCertificates()
+                                            ? "grants full access to the cluster"
+                                            : "lets anyone pose as a broker")
+                                    + ". To export the CA certificate:")
                     .commands(TlsSecret.of(layout).stream()
                             .filter(secret -> authorities.contains(ClientFiles.authority(secret)))
                             .map(secret ->

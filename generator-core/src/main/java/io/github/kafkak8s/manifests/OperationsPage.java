@@ -180,7 +180,7 @@ final class OperationsPage {
     }
 
     private void certificates() {
-        if (layout.hasCertificates()) {
+        if (layout.hasAnyCertificates()) {
             page.section("Check when certificates expire")
                     .text(
                             "Pods load renewed certificates automatically, and log an error if that fails. To show the expiry dates:")

@@ -129,6 +129,9 @@ public final class NetworkPolicies {
         if (layout.isProvisioned()) {
             peers.add(pods(Labels.selector(layout.cluster(), Labels.TOPICS)));
         }
+        if (layout.isInheritedWithoutPasswords() && layout.testedListener().isEmpty()) {
+            peers.add(pods(Labels.selector(layout.cluster(), Labels.TEST)));
+        }
         newControllers(layout).ifPresent(peers::add);
         return peers;
     }

@@ -9,6 +9,7 @@ import io.github.kafkak8s.model.listener.Access;
 import io.github.kafkak8s.model.listener.Certificates;
 import io.github.kafkak8s.model.listener.Inherited;
 import io.github.kafkak8s.model.listener.Listener;
+import io.github.kafkak8s.model.listener.PlainUsers;
 import io.github.kafkak8s.model.listener.TlsStep;
 import io.github.kafkak8s.model.listener.Tokens;
 import io.github.kafkak8s.model.network.NetworkPeer;
@@ -35,6 +36,8 @@ public final class ListenerBases {
                 pools(),
                 "taken-over",
                 takenOver(),
+                "taken-over-jaas",
+                takenOverWithJaas(),
                 "taken-over-zookeeper",
                 takenOverWithZooKeeper(),
                 "tokens",
@@ -65,7 +68,7 @@ public final class ListenerBases {
                 .security(s ->
                         s.certificates(Certificates.issuedBy("kafka-ca")).superUsers("CN=ops", "admin", "CN=a\\,b"))
                 .listeners(
-                        Listener.scram("client", 9092),
+                        Listener.scram("client", 9092).plainUsers(PlainUsers.inSecret("users", "orders", "a.b-c_d")),
                         Listener.mutualTls("jobs", 9095).peers(NetworkPeer.pods("app", "jobs")),
                         Listener.scram("public", 9094)
                                 .access(Access.loadBalancers("kafka.example.com")
@@ -149,6 +152,16 @@ public final class ListenerBases {
                         Listener.inherited("external", 9097)
                                 .access(Access.addresses("10.0.0.4:9097", "10.0.0.5:9097", "10.0.0.6:9097"))
                                 .acceptOpen());
+    }
+
+    /** Not from Bitnami: whole JAAS entries, and TLS only for clients. */
+    private static KafkaCluster takenOverWithJaas() {
+        return KafkaCluster.named("taken-over-jaas")
+                .security(s -> s.inherited(Inherited.between("INTERNAL", 9094).jaas("old-jaas")))
+                .listeners(
+                        Listener.inherited("client", 9092).plainUsers(PlainUsers.jaas("old-users", "client")),
+                        Listener.scram("secure", 9095).scramSha256().certificates(Certificates.secret("old-tls")),
+                        Listener.mutualTls("jobs", 9096).certificates(Certificates.issuedBy("jobs-ca")));
     }
 
     /** One listener for all, and ids that are not in a row. */

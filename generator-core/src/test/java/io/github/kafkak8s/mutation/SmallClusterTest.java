@@ -61,8 +61,10 @@ class SmallClusterTest {
             HostAlias: hostnames ip
             HostPathVolumes: size
             Image: pullPolicy reference scripts volumes
-            Inherited: brokerLogin brokerUser clientUsers controllerLogin controllerPort controllerUser listener passwords port
+            InSecret: secret users
+            Inherited: brokerLogin brokerUser clientUsers controllerLogin controllerPort controllerUser jaas listener passwords port
             Issued: clusterIssuer issuer
+            Jaas: key secret
             JavaAgent: image jar port
             Jbod: volumes
             JmxSidecar: image jar port
@@ -72,7 +74,7 @@ class SmallClusterTest {
             KafkaExporter: groups topics
             KafkaScripts: folder suffix
             KontrolAgent: app masters role
-            Listener: allowed certificates name openAccepted port protocol tokens
+            Listener: allowed certificates name openAccepted plainUsers port protocol scramSha256Accepted tokens
             LocalVolumes: size
             Metadata: annotations labels
             Migration: phase

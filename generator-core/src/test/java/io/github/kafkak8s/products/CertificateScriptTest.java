@@ -7,6 +7,7 @@ import io.github.kafkak8s.model.KafkaCluster;
 import io.github.kafkak8s.model.KafkaVersion;
 import io.github.kafkak8s.model.ZooKeeper;
 import io.github.kafkak8s.model.listener.Certificates;
+import io.github.kafkak8s.model.listener.Inherited;
 import io.github.kafkak8s.model.listener.Listener;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -113,6 +114,20 @@ class CertificateScriptTest {
                 case "$*" in *" -file "*) ;; *) cat ROOT/tls/cluster/tls.crt ;; esac""");
 
         assertThat(run(CLUSTER, "c-broker-1")).startsWith(REFUSED).doesNotContain(TAKEN);
+    }
+
+    /** In a cluster that was taken over, Kafka's tools ask without TLS, and no controller has certificates. */
+    @Test
+    void aListenerRenewsWithoutCertificatesOfTheCluster() throws IOException, InterruptedException {
+        KafkaCluster taken = KafkaCluster.named("c")
+                .security(s -> s.inherited(Inherited.between("INTERNAL", 9092)))
+                .listeners(Listener.scram("public", 9094).certificates(Certificates.issuedBy("acme")));
+        shell.program("kafka-configs.sh", "echo \"$*\" >>ROOT/configured");
+
+        assertThat(run(taken, "c-broker-1")).isEqualTo(TAKEN);
+        assertThat(root.resolve("configured"))
+                .content()
+                .contains(":9092 --alter", "--add-config listener.name.public.ssl.keystore.type=PEM");
     }
 
     private String run(KafkaCluster cluster, String pod) throws IOException, InterruptedException {

@@ -7,6 +7,7 @@ import io.github.kafkak8s.model.KafkaVersion;
 import io.github.kafkak8s.model.ZooKeeper;
 import io.github.kafkak8s.model.listener.Certificates;
 import io.github.kafkak8s.model.listener.Listener;
+import io.github.kafkak8s.model.listener.PlainUsers;
 import io.github.kafkak8s.model.placement.Placement;
 import io.github.kafkak8s.model.placement.Topology;
 import io.github.kafkak8s.model.pod.Resources;
@@ -30,6 +31,7 @@ public final class StockKafka implements KafkaClusterDefinition {
                         .resources(Resources.of(Cpu.cores(2), Size.gibibytes(8)))
                         .placement(Placement.separate(Topology.HOST)))
                 .security(s -> s.certificates(Certificates.issuedBy("kafka-ca")))
-                .listeners(Listener.scram("client", 9092));
+                // The client library of the scanners supports only PLAIN.
+                .listeners(Listener.scram("client", 9092).plainUsers(PlainUsers.inSecret("stock-users", "scanner")));
     }
 }

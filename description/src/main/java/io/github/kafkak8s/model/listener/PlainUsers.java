@@ -34,8 +34,8 @@ public sealed interface PlainUsers {
     String secret();
 
     /**
-     * Reads each user's password from the Secret's key with the user's name. A password may contain any UTF-8 text, including quotes,
-     * backslashes and spaces. If a password is missing, empty or not UTF-8, the broker does not start, and its log names the key.
+     * Reads each user's password from the Secret's key with the user's name. A password may contain any ASCII text, including quotes,
+     * backslashes and spaces. If a password is empty or contains other characters, the broker does not start, and its log names the key.
      *
      * <p>Caution: a line break at the end of the value is part of the password. {@code echo} and most editors add such a line break.
      *

@@ -160,7 +160,8 @@ record ClientChanges(RunningCluster before, RunningSet was, RunningCluster after
     }
 
     private void logins(String listener, List<String> earlier, List<String> now) {
-        if (!now.containsAll(earlier)) {
+        // PlainUserChanges names the users of PLAIN.
+        if (!earlier.stream().allMatch(mechanism -> now.contains(mechanism) || mechanism.equals("PLAIN"))) {
             refuse(
                     listener,
                     WHICH + listener + "]",
@@ -169,7 +170,7 @@ record ClientChanges(RunningCluster before, RunningSet was, RunningCluster after
                     "Clients that use a removed SASL mechanism would be cut off.",
                     hasTokens(was, listener) || hasTokens(is, listener)
                             ? "Keep the listener until no client uses it, and add a second listener for the new mechanism."
-                            : "Keep logins(…) in inherited(…) until no client uses the old mechanism.");
+                            : "Keep scramSha256() until no client uses SCRAM-SHA-256.");
         }
     }
 

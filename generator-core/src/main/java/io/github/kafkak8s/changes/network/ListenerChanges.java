@@ -7,6 +7,7 @@ import io.github.kafkak8s.changes.running.RunningCluster;
 import io.github.kafkak8s.changes.running.RunningSet;
 import io.github.kafkak8s.facts.Connections;
 import io.github.kafkak8s.facts.Harm;
+import io.github.kafkak8s.layout.TlsSecret;
 import io.github.kafkak8s.yaml.Part;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -35,6 +36,7 @@ public final class ListenerChanges {
         before.common(after).forEach((was, is) -> {
             if (is.isBroker()) {
                 users(was, is, findings);
+                PlainUserChanges.check(was, is, findings);
                 certificates(was, is, findings);
             }
             new ClientChanges(before, was, after, is, findings).check();
@@ -141,12 +143,31 @@ public final class ListenerChanges {
                                     + " such client that can connect may read, write and delete everything."
                             : "ACLs are now turned off. Any client that can connect may read, write and delete everything.");
         }
+        firstAcls(was, is, findings);
         Set<String> users = superUsers(was);
         users.removeAll(superUsers(is));
         if (restricts(was) && restricts(is) && !users.isEmpty()) {
             findings.note(
                     Effect.ROLLING_RESTART,
                     "ACLs now restrict these former super users: " + String.join(", ", users) + ".");
+        }
+    }
+
+    /** The first step to TLS spares only clients without a login, but listeners with their own certificates have users already. */
+    private static void firstAcls(RunningSet was, RunningSet is, Findings findings) {
+        boolean getsCertificates =
+                CertificateNames.volume(was, TlsSecret.CLUSTER).isEmpty()
+                        && !CertificateNames.volume(is, TlsSecret.CLUSTER).isEmpty();
+        boolean hasUsers = RunningListeners.of(was).clients().values().stream().anyMatch(port -> port.endsWith("SSL"));
+        if (getsCertificates && hasUsers && !hasAcls(was) && hasAcls(is) && !restricts(is)) {
+            findings.refuse(new Refusal(
+                    Harm.CLIENTS,
+                    is.name(),
+                    "security.acls",
+                    "off",
+                    "on",
+                    "No ACLs exist yet, so the clients of listeners with TLS would lose all access.",
+                    "Add acls(false), and keep it until the cluster uses TLS."));
         }
     }
 

@@ -20,7 +20,6 @@ import io.github.kafkak8s.model.KafkaCluster;
 import io.github.kafkak8s.model.Metrics;
 import io.github.kafkak8s.model.companion.Companion;
 import io.github.kafkak8s.model.companion.Monitoring.Discovery;
-import io.github.kafkak8s.model.listener.Inherited;
 import io.github.kafkak8s.model.placement.Placement;
 import io.github.kafkak8s.model.pod.Additions;
 import io.github.kafkak8s.model.pod.KafkaScripts;
@@ -177,10 +176,10 @@ final class FrameContext {
                 .exporterConfig()
                 .ifPresent(name ->
                         needed.add("the ConfigMap `" + name + "`, or the one named in `metrics.existingConfigMap`"));
-        layout.inherited()
-                .flatMap(Inherited::passwords)
+        layout.inheritedSecret()
                 .ifPresent(secret -> needed.add(
                         "the Secret `" + secret + "` from the previous installation, with the passwords of the pods"));
+        needed.addAll(FrameListeners.needed(layout));
         CompanionPods.secrets(layout)
                 .forEach((secret, keys) -> needed.add("the Secret `" + secret + "`"
                         + (keys.isEmpty() ? "" : ", with `" + String.join("` and `", keys) + "`")));

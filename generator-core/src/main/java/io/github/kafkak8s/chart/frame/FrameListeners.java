@@ -9,6 +9,7 @@ import io.github.kafkak8s.model.KafkaCluster;
 import io.github.kafkak8s.model.listener.Access;
 import io.github.kafkak8s.model.listener.Certificates;
 import io.github.kafkak8s.model.listener.Listener;
+import io.github.kafkak8s.model.listener.PlainUsers;
 import io.github.kafkak8s.model.listener.Tokens;
 import io.github.kafkak8s.yaml.Json;
 import java.util.ArrayList;
@@ -64,6 +65,23 @@ public final class FrameListeners {
                 : "(printf \"*.%s\" " + values + ".domain)";
     }
 
+    /** What listeners need, and nobody else makes. */
+    static List<String> needed(Layout layout) {
+        List<String> needed = new ArrayList<>();
+        for (Listener listener : layout.clientListeners()) {
+            String of = " of the listener `" + listener.name() + "`";
+            listener.plainUsers()
+                    .ifPresent(users -> needed.add("the Secret `" + users.secret() + "`, with the PLAIN users" + of));
+            listener.certificates()
+                    .filter(own -> !layout.hasCertificates())
+                    .ifPresent(own -> needed.add(
+                            own instanceof Certificates.OfSecret given
+                                    ? "the Secret `" + given.name() + "`, with the certificates" + of
+                                    : "cert-manager, and the issuer" + of));
+        }
+        return needed;
+    }
+
     /** @param bootstrap name of the bootstrap service, as a template */
     void putTo(Map<String, Object> context, String bootstrap) {
         List<Map<String, Object>> listeners = new ArrayList<>();
@@ -77,6 +95,7 @@ public final class FrameListeners {
             one.put(
                     "principalClaim",
                     listener.tokens().flatMap(Tokens::principalClaim).orElse("sub"));
+            one.put("plainUsers", listener.plainUsers().map(PlainUsers::secret).orElse(""));
             one.put("index", listeners.size() + 1);
             one.put("access", listener.access().getClass().getSimpleName());
             one.put("ofEachNode", listener.access() instanceof Access.NodePorts ports && ports.isOfEachNode());

@@ -93,7 +93,7 @@ final class FrameSettings {
         String admitted = users.stream()
                 .map(user -> "(regexMatch \"(^|;) *" + user.replace(".", "[.]") + " *(;|$)\" $users)")
                 .collect(Collectors.joining(" "));
-        context.put("admitsPods", users.size() == 1 ? admitted : "(and " + admitted + ")");
+        context.put("admitsPods", users.isEmpty() ? "true" : users.size() == 1 ? admitted : "(and " + admitted + ")");
         context.put("podUsers", String.join(";", users));
         context.put("whoPodsAre", AuthorizerRules.why(layout));
         context.put("wrongAuthorizer", AuthorizerRules.unsuitable(layout));

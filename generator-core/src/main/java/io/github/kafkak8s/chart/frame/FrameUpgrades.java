@@ -15,6 +15,7 @@ import java.util.stream.Stream;
  * @param externalZooKeeper whether Kafka uses a ZooKeeper ensemble that the chart does not run
  * @param phases whether the chart can be a phase of a migration, which never includes combined mode
  * @param deletesClaims whether a StatefulSet deletes its claims
+ * @param plainUsers whether a listener has users of SASL PLAIN
  */
 public record FrameUpgrades(
         boolean switches,
@@ -22,7 +23,8 @@ public record FrameUpgrades(
         boolean ensemble,
         boolean externalZooKeeper,
         boolean phases,
-        boolean deletesClaims) {
+        boolean deletesClaims,
+        boolean plainUsers) {
 
     /** The comparisons for a description whose chart has these values. */
     public static FrameUpgrades of(Layout layout, HelmFacts facts) {
@@ -36,6 +38,8 @@ public record FrameUpgrades(
                 layout.podSets().stream()
                         .map(podSet -> podSet.group().pods().claimRetention())
                         .flatMap(retention -> Stream.of(retention.whenScaled(), retention.whenDeleted()))
-                        .anyMatch(ClaimRetention.Policy.DELETE::equals));
+                        .anyMatch(ClaimRetention.Policy.DELETE::equals),
+                layout.clientListeners().stream()
+                        .anyMatch(listener -> listener.plainUsers().isPresent()));
     }
 }

@@ -8,13 +8,13 @@ import io.github.kafkak8s.config.StartScripts;
 import io.github.kafkak8s.config.security.AdminConfig;
 import io.github.kafkak8s.config.security.InheritedLogins;
 import io.github.kafkak8s.config.security.TlsConfig;
+import io.github.kafkak8s.layout.Labels;
 import io.github.kafkak8s.layout.Layout;
 import io.github.kafkak8s.layout.Names;
 import io.github.kafkak8s.layout.PodNames;
 import io.github.kafkak8s.layout.PodSet;
 import io.github.kafkak8s.layout.TlsSecret;
 import io.github.kafkak8s.model.KafkaCluster;
-import io.github.kafkak8s.model.listener.Listener;
 import io.github.kafkak8s.model.pod.Additions;
 import io.github.kafkak8s.model.pod.EnvironmentSource;
 import io.github.kafkak8s.model.pod.ExtraContainer;
@@ -31,7 +31,7 @@ import java.util.Map;
 /** The pod that {@code helm test} starts: it produces a message and consumes it. Manifests have no such pod. */
 public final class HelmTest {
     /** The component of the pod's labels. */
-    public static final String COMPONENT = "test";
+    public static final String COMPONENT = Labels.TEST;
 
     private static final String TLS = PodNames.TLS + "-" + TlsSecret.CLUSTER;
     /** Versions whose console tools have an option of their own for the file with the login. */
@@ -88,17 +88,12 @@ public final class HelmTest {
 
     /** Without logins, a listener that sends the pod to addresses inside, if there is one. */
     private static String server(Layout layout) {
-        if (layout.hasLogins()) {
-            return layout.brokers().hosts().get(0) + ":"
-                    + layout.replication().get(0).port().number();
-        }
-        List<Listener> listeners = layout.clientListeners();
-        Listener inside = listeners.stream()
-                .filter(listener -> !listener.isOutside())
-                .findFirst()
-                .orElse(listeners.get(0));
         KafkaCluster cluster = layout.cluster();
-        return Names.bootstrapService(cluster) + "." + cluster.namespace().name() + ".svc:" + inside.port();
+        return layout.testedListener()
+                .map(inside -> Names.bootstrapService(cluster) + "."
+                        + cluster.namespace().name() + ".svc:" + inside.port())
+                .orElseGet(() -> layout.brokers().hosts().get(0) + ":"
+                        + layout.replication().get(0).port().number());
     }
 
     private static String script(Layout layout) {

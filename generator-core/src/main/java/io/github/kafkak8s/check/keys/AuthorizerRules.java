@@ -33,14 +33,17 @@ public final class AuthorizerRules {
         return layout.isWithZooKeeper() ? TlsConfig.ACLS_IN_KRAFT : TlsConfig.ACLS_IN_ZOOKEEPER;
     }
 
-    /** The users as whom pods log in without certificates. They need all permissions. */
+    /** The users as whom pods log in without certificates. They need all permissions. Those in JAAS entries are unknown. */
     public static List<String> own(Layout layout) {
-        Optional<Inherited> logins =
-                layout.inherited().filter(inherited -> inherited.passwords().isPresent());
-        if (logins.isEmpty()) {
+        if (layout.inheritedSecret().isEmpty()) {
             return List.of(ANONYMOUS);
         }
-        Inherited inherited = logins.get();
+        Inherited inherited = layout.inherited().orElseThrow();
+        if (inherited.jaas().isPresent()) {
+            boolean isOpen = inherited.brokerLogin() == Inherited.Login.NONE
+                    || (layout.isWithKRaft() && inherited.controllerLogin() == Inherited.Login.NONE);
+            return isOpen ? List.of(ANONYMOUS) : List.of();
+        }
         String broker = user(inherited.brokerLogin(), inherited.brokerUser());
         String controller = user(inherited.controllerLogin(), inherited.controllerUser());
         return layout.isWithKRaft() && !controller.equals(broker) ? List.of(broker, controller) : List.of(broker);

@@ -1,9 +1,11 @@
 package io.github.kafkak8s.check.keys;
 
+import io.github.kafkak8s.config.security.PlainLogins;
 import io.github.kafkak8s.config.security.TlsConfig;
 import io.github.kafkak8s.config.security.TokenLogins;
 import io.github.kafkak8s.layout.Layout;
 import io.github.kafkak8s.model.listener.Inherited;
+import io.github.kafkak8s.model.listener.SecurityProtocol;
 import java.util.regex.Pattern;
 
 /** Broker settings about TLS, logins and ACLs that a cluster accepts. */
@@ -21,7 +23,7 @@ public final class SecurityKeys {
 
     /** Why, as a sentence. */
     public static String reason(Layout layout) {
-        return layout.hasCertificates() || hasPasswords(layout)
+        return layout.hasAnyCertificates() || layout.inheritedSecret().isPresent() || hasClientLogins(layout)
                 ? "is set by the generator, which derives it from security(…) and listeners(…). Remove it."
                 : "has no effect, because no listener uses TLS or authentication. Remove it, or add security(…).";
     }
@@ -29,15 +31,28 @@ public final class SecurityKeys {
     /** The refused keys, as a regular expression to be found. */
     public static String refused(Layout layout) {
         String ofTokens = TokenLogins.owned(layout.clientListeners());
-        return layout.hasCertificates()
+        String ofListeners = layout.hasAnyCertificates()
                 ? "^(" + TlsConfig.OWNED + (ofTokens.isEmpty() ? "" : "|" + ofTokens)
                         + (layout.isZooKeeperEncrypted() ? "|" + TlsConfig.OF_ZOOKEEPER : "")
                         + (layout.hasAcls() ? "|" + OF_ACLS : "") + ")$"
-                : "^(listener\\.name\\..*\\.)?(ssl|sasl)\\." + (hasPasswords(layout) ? "|^config\\.providers" : "");
+                : "^(listener\\.name\\..*\\.)?(ssl|sasl)\\.";
+        return ofListeners + providers(layout);
     }
 
-    /** Of pods, or of clients only. */
-    private static boolean hasPasswords(Layout layout) {
-        return layout.inherited().flatMap(Inherited::passwords).isPresent();
+    /** The keys of config providers on which logins depend, as a further alternative. */
+    private static String providers(Layout layout) {
+        // Descriptions with passwords and certificates could always list their own providers, and must still render.
+        if (layout.inherited().flatMap(Inherited::jaas).isPresent()
+                || (layout.inheritedSecret().isPresent() && !layout.hasCertificates())) {
+            return "|^config\\.providers";
+        }
+        return PlainLogins.variables(layout.brokers()).isEmpty()
+                ? ""
+                : "|^config\\.providers\\." + PlainLogins.PROVIDER + "\\.";
+    }
+
+    private static boolean hasClientLogins(Layout layout) {
+        return layout.clientListeners().stream()
+                .anyMatch(listener -> listener.protocol() == SecurityProtocol.SASL_PLAINTEXT);
     }
 }

@@ -2,7 +2,9 @@ package io.github.kafkak8s.check.network;
 
 import io.github.kafkak8s.check.NameRules;
 import io.github.kafkak8s.check.Problems;
+import io.github.kafkak8s.config.EffectiveConfig;
 import io.github.kafkak8s.layout.Layout;
+import io.github.kafkak8s.layout.PodSet;
 import io.github.kafkak8s.layout.Port;
 import io.github.kafkak8s.model.listener.Inherited;
 import io.github.kafkak8s.model.listener.Inherited.Login;
@@ -46,7 +48,7 @@ public final class InheritedRules {
         }
         Inherited inherited = layout.inherited().get();
         problems.addIf(
-                inherited.passwords().isPresent() && layout.hasAcls(),
+                (layout.inheritedSecret().isPresent() || loginWithoutTls) && layout.hasAcls(),
                 "security.acls",
                 "would lock out users who log in without TLS. Add acls(false), and keep it until the cluster"
                         + " uses TLS.");
@@ -57,6 +59,18 @@ public final class InheritedRules {
                 "has no effect, because pods with TLS use other listeners."
                         + " Remove inherited(…), or add step(…) if pods without TLS are still running.");
         logins(layout, here, inherited, loginWithoutTls);
+        if (inherited.passwords().isPresent() && layout.hasCertificates()) {
+            layout.allBrokers().forEach(brokers -> providers(brokers, problems));
+        }
+    }
+
+    /** Only advice, because such descriptions must still render. In all other cases, SecurityKeys refuses the setting. */
+    private static void providers(PodSet brokers, Problems problems) {
+        String providers = EffectiveConfig.ofGroup(brokers).settings().getOrDefault("config.providers", "env");
+        problems.at(brokers.settingPath("config.providers"))
+                .adviseIf(
+                        !List.of(providers.split(",", -1)).contains("env"),
+                        "replaces the provider that reads the inherited passwords, so the pods cannot log in. Add env to the list.");
     }
 
     private static void port(Problems problems, int port) {
@@ -105,7 +119,7 @@ public final class InheritedRules {
                             + listener.port()
                             + ") have the same " + (sameName ? "name" : "port")
                             + ". If clients use the inter-broker listener, give both listeners the same name and port.");
-            boolean open = inherited.passwords().isEmpty() || inherited.brokerLogin() == Login.NONE;
+            boolean open = layout.inheritedSecret().isEmpty() || inherited.brokerLogin() == Login.NONE;
             problems.addIf(
                     sameName
                             && samePort
@@ -115,6 +129,16 @@ public final class InheritedRules {
                             + ", but their authentication differs. Use "
                             + (open ? "Listener.plaintext" : "Listener.inherited") + ".");
         }
+    }
+
+    private static void jaas(Layout layout, Problems problems, Inherited inherited, String secret) {
+        NameRules.object(problems, "Secret", secret);
+        problems.addIf(
+                inherited.passwords().isPresent(), "cannot be combined with passwords(…). Remove one of the two.");
+        problems.addIf(
+                inherited.brokerLogin() == Login.NONE
+                        && (layout.isWithZooKeeper() || inherited.controllerLogin() == Login.NONE),
+                "has no effect, because the pods do not log in to each other. Remove jaas(…) and logins(…).");
     }
 
     private static void logins(Layout layout, Problems problems, Inherited inherited, boolean clients) {
@@ -132,22 +156,24 @@ public final class InheritedRules {
                 ".controllerPort",
                 "the controller port and the controller user have no effect with ZooKeeper. Remove them.");
         problems.addIf(
-                inherited.passwords().isEmpty()
+                layout.inheritedSecret().isEmpty()
                         && !inherited
                                 .logins(defaults.brokerLogin(), defaults.controllerLogin())
                                 .equals(inherited),
                 ".logins",
-                "have no effect without passwords(…). Remove them.");
+                "have no effect without passwords(…) or jaas(…). Remove them.");
         problems.addIf(
                 layout.isWithZooKeeper() && inherited.controllerLogin() != defaults.controllerLogin(),
                 ".logins",
                 "the controller login has no effect with ZooKeeper. Leave it at the default, Login.PLAIN.");
         inherited.passwords().ifPresent(secret -> NameRules.object(problems.at(".passwords"), "Secret", secret));
+        inherited.jaas().ifPresent(secret -> jaas(layout, problems.at(".jaas"), inherited, secret));
         problems.addIf(
-                clients && inherited.passwords().isEmpty(),
-                ".passwords",
-                "are missing, but Listener.inherited requires them."
-                        + " Pass the name of their Secret to passwords(…), or use Listener.plaintext.");
+                clients
+                        && !inherited.clientUsers().isEmpty()
+                        && inherited.passwords().isEmpty(),
+                ".clientUsers",
+                "require passwords(…). Pass the name of their Secret to passwords(…), or use the listener's plainUsers(…).");
         problems.addIf(
                 !clients && !inherited.clientUsers().isEmpty(),
                 ".clientUsers",

@@ -56,6 +56,7 @@ public final class ListenerRules {
             here.addIf(!names.add(listener.name()), "is listed twice. Give each listener a unique name.");
             port(layout, here.at(".port"), listener, ports);
             protection(layout, here, listener);
+            LoginRules.check(layout, here, listener);
             published(layout, problems.at("networking.bootstrapServiceType"), listener);
             listener.tokens().ifPresent(tokens -> TokenRules.check(here.at(".tokens"), tokens));
             PeerRules.check(here.at(".peers"), listener.peers());
@@ -97,10 +98,16 @@ public final class ListenerRules {
 
     private static void protection(Layout layout, Problems problems, Listener listener) {
         boolean open = !listener.isEncrypted();
-        problems.addIf(
-                !open && !layout.hasCertificates(),
-                "needs certificates. Add security(s -> s.certificates(Certificates.issuedBy(\"kafka-ca\"))), or use"
-                        + " Listener.plaintext.");
+        if (!open && !layout.hasCertificates()) {
+            problems.addIf(
+                    layout.inherited().isEmpty(),
+                    "needs certificates. Add security(s -> s.certificates(Certificates.issuedBy(\"kafka-ca\"))), or use"
+                            + " Listener.plaintext.");
+            problems.addIf(
+                    layout.inherited().isPresent() && listener.certificates().isEmpty(),
+                    "needs certificates. Add certificates(Certificates.secret(…)) to the listener, or turn on TLS for"
+                            + " the cluster with step(TlsStep.OFFERED).");
+        }
         problems.addIf(
                 open && listener.isOutside() && !listener.openAccepted(),
                 (listener.protocol() == SecurityProtocol.SASL_PLAINTEXT

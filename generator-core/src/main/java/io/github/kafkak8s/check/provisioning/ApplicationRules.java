@@ -47,6 +47,8 @@ public final class ApplicationRules {
         Set<String> names = new HashSet<>();
         Set<String> secrets = new HashSet<>(layout.cluster().pods().imagePullSecrets());
         TlsSecret.of(layout).forEach(secret -> secrets.add(secret.name()));
+        layout.clientListeners()
+                .forEach(listener -> listener.plainUsers().ifPresent(users -> secrets.add(users.secret())));
         Set<String> users =
                 new HashSet<>(TlsSecret.subject(layout.cluster()).stream().toList());
         for (Login login : layout.logins()) {
@@ -152,7 +154,14 @@ public final class ApplicationRules {
                         && layout.cluster().security().step().isEmpty(),
                 "does not authenticate clients, so the ACLs would deny every request. Use a listener with TLS.");
         problems.addIf(
-                login.user().isPresent() && !layout.hasAcls(),
+                login.user().isPresent()
+                        && !layout.hasCertificates()
+                        && layout.inherited().isPresent(),
+                "needs ACLs, which require the cluster's own certificates. Add it after you turn on TLS for the cluster.");
+        problems.addIf(
+                login.user().isPresent()
+                        && !layout.hasAcls()
+                        && (layout.hasCertificates() || layout.inherited().isEmpty()),
                 "needs ACLs, but they are turned off, so every client has full access."
                         + " Remove security.acls(false), or remove the "
                         + (login.isCompanion() ? "companion." : "application."));

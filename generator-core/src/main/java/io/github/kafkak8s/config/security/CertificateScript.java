@@ -5,6 +5,8 @@ import io.github.kafkak8s.config.lifecycle.NodeTools;
 import io.github.kafkak8s.layout.PodSet;
 import io.github.kafkak8s.layout.Port;
 import io.github.kafkak8s.layout.TlsSecret;
+import io.github.kafkak8s.model.listener.Listener;
+import java.util.List;
 
 /**
  * {@code certificates.sh}: puts each key into one file with its certificates, and has servers read renewed ones. Kafka looks at its
@@ -56,6 +58,13 @@ public final class CertificateScript {
             done
             """;
 
+    private static final String ADMIN =
+            """
+            # Kafka's own certificate may be older than the pod, and lack its name.
+            admin=%s/admin.properties
+            { cat %s; echo ssl.endpoint.identification.algorithm=; } >"$admin"
+            """.formatted(TlsConfig.STORES_DIR, StartScripts.CONFIG_DIR + "/" + AdminConfig.FILE);
+
     private CertificateScript() {}
 
     /** The lines of {@code start.sh} that use it; none without certificates. */
@@ -69,7 +78,9 @@ public final class CertificateScript {
         return COPY.formatted(
                         TlsConfig.SECRETS_DIR,
                         TlsConfig.STORES_DIR,
-                        TlsSecret.origin(podSet.cluster()),
+                        podSet.layout().hasCertificates()
+                                ? TlsSecret.origin(podSet.cluster())
+                                : "Only listeners have certificates.",
                         acls
                                 ? SUBJECT.formatted(
                                         TlsConfig.SECRETS_DIR + "/" + TlsSecret.CLUSTER, StartScripts.CONFIG_DIR)
@@ -80,15 +91,15 @@ public final class CertificateScript {
 
     private static String kafka(PodSet podSet) {
         boolean broker = podSet.kind() == PodSet.Kind.BROKER;
-        int port = (broker ? Port.REPLICATION_TLS : Port.CONTROLLER_TLS).number();
-        boolean kraft = podSet.isWithKRaft();
+        boolean ofCluster = podSet.layout().hasCertificates();
+        Port own = broker ? Port.REPLICATION_TLS : Port.CONTROLLER_TLS;
+        int port = (ofCluster ? own : AdminConfig.own(podSet).port()).number();
+        // Connections to controllers never use the certificates of listeners.
+        boolean restarts = ofCluster && podSet.isWithKRaft();
         return """
                 %1$s# Any change of a dynamic setting of this node will do: this one says what holds anyway, and is gone afterwards.
                 setting=listener.name.%6$s.ssl.keystore.type
-                # Kafka's own certificate may be older than the pod, and lack its name.
-                admin=%5$s/admin.properties
-                { cat %12$s; echo ssl.endpoint.identification.algorithm=; } >"$admin"
-                configure() { %2$s %3$s "$host:%4$s" --command-config "$admin" --alter --entity-type brokers --entity-name "$id" "$@"; }
+                %5$sconfigure() { %2$s %3$s "$host:%4$s"%12$s --alter --entity-type brokers --entity-name "$id" "$@"; }
                 reread() { configure --add-config "$setting=PEM" && { sleep 5; configure --delete-config "$setting" || true; }; }
                 # The certificates themselves: a change that Kafka refuses is only in its log.
                 serves() {
@@ -113,24 +124,31 @@ public final class CertificateScript {
                         podSet.scripts().path("kafka-configs"),
                         broker ? "--bootstrap-server" : "--bootstrap-controller",
                         port,
-                        TlsConfig.STORES_DIR,
-                        broker ? "replication_tls" : "controller_tls",
+                        ofCluster ? ADMIN : "",
+                        ofCluster
+                                ? own.name().replace('-', '_')
+                                : certified(podSet).get(0).name(),
                         TlsConfig.SECRETS_DIR,
-                        kraft ? restart(podSet) : "",
-                        kraft ? "{ [ -z \"$old\" ] || ! turn || restart; continue; }" : "continue",
+                        restarts ? restart(podSet) : "",
+                        restarts ? "{ [ -z \"$old\" ] || ! turn || restart; continue; }" : "continue",
                         served(podSet, port),
-                        kraft ? " old=1" : "",
-                        StartScripts.CONFIG_DIR + "/" + AdminConfig.FILE);
+                        restarts ? " old=1" : "",
+                        ofCluster ? " --command-config \"$admin\"" : AdminConfig.option(AdminConfig.own(podSet)));
     }
 
     /** The check of each Secret, at a port with its certificates. */
     private static String served(PodSet podSet, int port) {
-        StringBuilder checks = new StringBuilder(" && serves " + port + " " + TlsSecret.CLUSTER);
-        podSet.endpoints().stream()
-                .flatMap(endpoint -> endpoint.clients().stream())
-                .filter(listener -> listener.certificates().isPresent())
-                .forEach(listener -> checks.append(" && serves " + listener.port() + " " + listener.name()));
+        StringBuilder checks = new StringBuilder(
+                podSet.layout().hasCertificates() ? " && serves " + port + " " + TlsSecret.CLUSTER : "");
+        certified(podSet).forEach(listener -> checks.append(" && serves " + listener.port() + " " + listener.name()));
         return checks.toString();
+    }
+
+    /** The listeners with their own certificates. */
+    private static List<Listener> certified(PodSet podSet) {
+        return podSet.clientListeners().stream()
+                .filter(listener -> listener.certificates().isPresent())
+                .toList();
     }
 
     /** Pods cannot agree on who restarts next, but their clocks can. */

@@ -7,9 +7,9 @@ import io.github.kafkak8s.model.listener.Inherited;
 import io.github.kafkak8s.model.listener.Inherited.Login;
 import io.github.kafkak8s.model.listener.SecurityProtocol;
 import io.github.kafkak8s.model.pod.EnvironmentSource;
+import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -26,13 +26,10 @@ public final class InheritedLogins {
     /** What begins the names of the variables with passwords. */
     public static final String VARIABLE = "INHERITED_";
 
-    private static final String OF_BROKERS = VARIABLE + "BROKER_PASSWORD";
-    private static final String OF_CONTROLLERS = VARIABLE + "CONTROLLER_PASSWORD";
     private static final String OF_CLIENTS = VARIABLE + "CLIENT_PASSWORDS";
     private static final String OF_CLIENT = VARIABLE + "CLIENT_PASSWORD_";
 
     private static final String PROVIDERS = "config.providers";
-    private static final String MODULES = "org.apache.kafka.common.security.";
 
     private InheritedLogins() {}
 
@@ -41,13 +38,14 @@ public final class InheritedLogins {
         SortedMap<String, EnvironmentSource> variables = new TreeMap<>();
         Layout layout = podSet.layout();
         logins(layout).filter(inherited -> podSet.isKafka()).ifPresent(inherited -> {
-            String secret = inherited.passwords().orElseThrow();
-            if (inherited.brokerLogin() != Login.NONE) {
-                variables.put(OF_BROKERS, EnvironmentSource.secretKey(secret, "inter-broker-password"));
-            }
-            if (layout.isWithKRaft() && inherited.controllerLogin() != Login.NONE) {
-                variables.put(OF_CONTROLLERS, EnvironmentSource.secretKey(secret, "controller-password"));
-            }
+            String secret = layout.inheritedSecret().orElseThrow();
+            List<PodLogin> all = layout.isWithKRaft()
+                    ? List.of(PodLogin.toBrokers(inherited), PodLogin.toControllers(inherited))
+                    : List.of(PodLogin.toBrokers(inherited));
+            all.stream()
+                    .filter(login -> login.mechanism() != Login.NONE)
+                    .forEach(
+                            login -> variables.put(login.variable(), EnvironmentSource.secretKey(secret, login.key())));
             if (hasClients(podSet, inherited)) {
                 variables.put(OF_CLIENTS, EnvironmentSource.secretKey(secret, "client-passwords"));
             }
@@ -109,37 +107,55 @@ public final class InheritedLogins {
                 layout.control().stream().filter(InheritedLogins::isOne).forEach(endpoint -> {
                     lines.put(endpoint.prefix() + "sasl.enabled.mechanisms", toControllers.toString());
                     lines.put(
-                            endpoint.prefix() + key(toControllers),
-                            toControllers == Login.PLAIN
-                                    ? plain(own(inherited.controllerUser(), OF_CONTROLLERS))
-                                    : scram(login(inherited.controllerUser(), OF_CONTROLLERS)));
+                            endpoint.prefix() + Jaas.key(toControllers),
+                            PodLogin.toControllers(inherited).ofServer());
                 });
             }
-            podSet.endpoints().stream()
-                    .filter(endpoint -> isOne(endpoint) && !layout.control().contains(endpoint))
-                    .forEach(endpoint -> lines.putAll(
-                            ofBrokers(endpoint, inherited, layout.replication().contains(endpoint))));
         });
+        layout.inherited()
+                .ifPresent(inherited -> podSet.endpoints().stream()
+                        .filter(endpoint -> isOne(endpoint) && !layout.control().contains(endpoint))
+                        .forEach(endpoint -> lines.putAll(ofBrokers(
+                                endpoint, inherited, layout.replication().contains(endpoint)))));
         return lines;
     }
 
     private static Map<String, String> ofBrokers(Endpoint endpoint, Inherited inherited, boolean between) {
-        Map<String, String> lines = new LinkedHashMap<>();
-        String prefix = endpoint.prefix();
-        StringBuilder options = new StringBuilder(between ? own(inherited.brokerUser(), OF_BROKERS) : "");
-        if (endpoint.clients().isPresent()) {
-            List<String> users = inherited.clientUsers();
-            for (int i = 0; i < users.size(); i++) {
-                options.append(" user_" + users.get(i) + "=\"${env:" + OF_CLIENT + (i + 1) + "}\"");
-            }
-        }
-        lines.put(prefix + "sasl.enabled.mechanisms", "PLAIN,SCRAM-SHA-256,SCRAM-SHA-512");
-        lines.put(prefix + "plain.sasl.jaas.config", plain(options.toString()));
+        Map<Login, String> entries = new EnumMap<>(Login.class);
+        plain(endpoint, inherited, between).ifPresent(entry -> entries.put(Login.PLAIN, entry));
         for (Login scram : List.of(Login.SCRAM_SHA_256, Login.SCRAM_SHA_512)) {
             boolean isOwn = between && inherited.brokerLogin() == scram;
-            lines.put(prefix + key(scram), scram(isOwn ? login(inherited.brokerUser(), OF_BROKERS) : ""));
+            entries.put(scram, isOwn ? PodLogin.toBrokers(inherited).ofServer() : Jaas.entry(scram, ""));
         }
+        Map<String, String> lines = new LinkedHashMap<>();
+        lines.put(endpoint.prefix() + "sasl.enabled.mechanisms", Jaas.mechanisms(entries.keySet()));
+        entries.forEach((mechanism, entry) -> lines.put(endpoint.prefix() + Jaas.key(mechanism), entry));
         return lines;
+    }
+
+    /** The entry with all users of PLAIN at a listener; absent if nothing defines such users. */
+    private static Optional<String> plain(Endpoint endpoint, Inherited inherited, boolean between) {
+        PodLogin brokers = PodLogin.toBrokers(inherited);
+        if (between && brokers.isWhole() && brokers.mechanism() == Login.PLAIN) {
+            return Optional.of(brokers.ofServer());
+        }
+        String own = between && !brokers.isWhole() ? brokers.plainOptions() : "";
+        return endpoint.clients()
+                .filter(listener -> listener.plainUsers().isPresent())
+                .map(listener -> PlainLogins.entry(listener, own))
+                .or(() -> inherited
+                        .passwords()
+                        .map(secret -> Jaas.entry(
+                                Login.PLAIN, own + (endpoint.clients().isPresent() ? clients(inherited) : ""))));
+    }
+
+    private static String clients(Inherited inherited) {
+        StringBuilder options = new StringBuilder();
+        List<String> users = inherited.clientUsers();
+        for (int i = 0; i < users.size(); i++) {
+            options.append(" user_" + users.get(i) + "=\"${env:" + OF_CLIENT + (i + 1) + "}\"");
+        }
+        return options.toString();
     }
 
     /** How Kafka's tools log in from the pods of a set: what a controller asks may be a controller of the installation before. */
@@ -156,23 +172,21 @@ public final class InheritedLogins {
     /** How a client logs in that runs in the pods of a set. */
     static Map<String, String> ofClient(PodSet podSet) {
         Inherited inherited = logins(podSet.layout()).orElseThrow();
-        boolean ofBrokers = podSet.kind() == PodSet.Kind.BROKER;
-        Login how = ofBrokers ? inherited.brokerLogin() : inherited.controllerLogin();
-        String login = login(
-                ofBrokers ? inherited.brokerUser() : inherited.controllerUser(),
-                ofBrokers ? OF_BROKERS : OF_CONTROLLERS);
+        PodLogin login =
+                podSet.kind() == PodSet.Kind.BROKER ? PodLogin.toBrokers(inherited) : PodLogin.toControllers(inherited);
         Map<String, String> lines = new LinkedHashMap<>();
-        lines.put("sasl.mechanism", how.toString());
-        lines.put("sasl.jaas.config", how == Login.PLAIN ? plain(login) : scram(login));
+        lines.put("sasl.mechanism", login.mechanism().toString());
+        lines.put("sasl.jaas.config", login.ofClient());
         return lines;
     }
 
     private static Optional<Inherited> logins(Layout layout) {
-        return layout.inherited().filter(inherited -> inherited.passwords().isPresent());
+        return layout.inherited().filter(inherited -> layout.inheritedSecret().isPresent());
     }
 
     private static boolean hasClients(PodSet podSet, Inherited inherited) {
-        return !inherited.clientUsers().isEmpty()
+        return inherited.passwords().isPresent()
+                && !inherited.clientUsers().isEmpty()
                 && podSet.endpoints().stream()
                         .anyMatch(endpoint ->
                                 isOne(endpoint) && endpoint.clients().isPresent());
@@ -185,28 +199,7 @@ public final class InheritedLogins {
     private static Map<String, String> provider() {
         Map<String, String> lines = new LinkedHashMap<>();
         lines.put(PROVIDERS, "env");
-        lines.put(PROVIDERS + ".env.class", "org.apache.kafka.common.config.provider.EnvVarConfigProvider");
+        lines.put(PROVIDERS + ".env.class", Jaas.FROM_ENVIRONMENT);
         return lines;
-    }
-
-    /** Who logs in to others, and may log in itself. */
-    private static String own(String user, String variable) {
-        return login(user, variable) + " user_" + user + "=\"${env:" + variable + "}\"";
-    }
-
-    private static String login(String user, String variable) {
-        return " username=\"" + user + "\" password=\"${env:" + variable + "}\"";
-    }
-
-    private static String key(Login mechanism) {
-        return mechanism.toString().toLowerCase(Locale.ROOT) + ".sasl.jaas.config";
-    }
-
-    private static String scram(String options) {
-        return MODULES + "scram.ScramLoginModule required" + options + ";";
-    }
-
-    private static String plain(String options) {
-        return MODULES + "plain.PlainLoginModule required" + options + ";";
     }
 }

@@ -4,13 +4,14 @@ import io.github.kafkak8s.layout.Endpoint;
 import io.github.kafkak8s.layout.Layout;
 import io.github.kafkak8s.layout.PodSet;
 import io.github.kafkak8s.layout.TlsSecret;
+import io.github.kafkak8s.model.listener.Inherited.Login;
 import io.github.kafkak8s.model.listener.Listener;
 import io.github.kafkak8s.model.listener.SecurityProtocol;
-import io.github.kafkak8s.model.listener.Tokens;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -45,7 +46,7 @@ public final class TlsConfig {
 
     private TlsConfig() {}
 
-    /** The settings of a pod set; none without certificates. */
+    /** The settings of a pod set; none without certificates and logins. */
     public static Map<String, String> of(PodSet podSet) {
         Layout layout = podSet.layout();
         Map<String, String> lines = new LinkedHashMap<>();
@@ -54,9 +55,7 @@ public final class TlsConfig {
             authorities(lines, "", TlsSecret.CLUSTER);
             lines.put("ssl.client.auth", "required");
         }
-        podSet.endpoints().stream()
-                .flatMap(endpoint -> endpoint.clients().stream())
-                .forEach(listener -> ofListener(lines, listener));
+        podSet.clientListeners().forEach(listener -> ofListener(lines, layout, listener));
         podSet.endpoints().stream()
                 .filter(endpoint -> endpoint.protocol() == SecurityProtocol.SASL_SSL)
                 .forEach(endpoint -> login(lines, endpoint));
@@ -64,6 +63,7 @@ public final class TlsConfig {
             zooKeeper(lines);
         }
         lines.putAll(InheritedLogins.of(podSet));
+        lines.putAll(PlainLogins.provider(podSet));
         if (layout.hasAcls()) {
             lines.put("authorizer.class.name", podSet.isWithKRaft() ? ACLS_IN_KRAFT : ACLS_IN_ZOOKEEPER);
             lines.put("super.users", superUsers(layout));
@@ -97,12 +97,16 @@ public final class TlsConfig {
     }
 
     /** A public CA signs for servers, and leaves no CA in the Secret: only clients with certificates need one. */
-    private static void ofListener(Map<String, String> lines, Listener listener) {
+    private static void ofListener(Map<String, String> lines, Layout layout, Listener listener) {
         String prefix = "listener.name." + listener.name() + ".";
         if (listener.certificates().isPresent()) {
             keys(lines, prefix, listener.name());
             if (listener.protocol() == SecurityProtocol.SSL) {
                 authorities(lines, prefix, listener.name());
+                if (!layout.hasCertificates()) {
+                    // Kafka's default lets clients in without a certificate.
+                    lines.put(prefix + "ssl.client.auth", "required");
+                }
                 // Another CA may sign for any subject, also for that of a super user.
                 lines.put(prefix + "ssl.principal.mapping.rules", "RULE:^(.*)$/" + listener.name() + ":$1/");
             }
@@ -132,13 +136,40 @@ public final class TlsConfig {
     private static void login(Map<String, String> lines, Endpoint endpoint) {
         String prefix = endpoint.prefix();
         lines.put(prefix + "ssl.client.auth", "none");
-        Optional<Tokens> tokens = endpoint.clients().flatMap(Listener::tokens);
-        String name = tokens.isPresent() ? TokenLogins.MECHANISM : "SCRAM-SHA-512";
-        lines.put(prefix + "sasl.enabled.mechanisms", name);
+        Listener listener = endpoint.clients().orElseThrow();
+        if (listener.tokens().isPresent()) {
+            lines.put(prefix + "sasl.enabled.mechanisms", TokenLogins.MECHANISM);
+            mechanism(
+                    lines,
+                    prefix,
+                    TokenLogins.MECHANISM,
+                    TokenLogins.of(listener.tokens().get()));
+            return;
+        }
+        List<Login> mechanisms = mechanisms(listener);
+        lines.put(prefix + "sasl.enabled.mechanisms", Jaas.mechanisms(mechanisms));
+        for (Login one : mechanisms) {
+            if (one == Login.PLAIN) {
+                // These users change only with a restart, which ends their connections anyway.
+                lines.put(prefix + Jaas.key(one), PlainLogins.entry(listener, ""));
+            } else {
+                mechanism(lines, prefix, one.toString(), Map.of("sasl.jaas.config", Jaas.entry(one, "")));
+            }
+        }
+    }
+
+    private static List<Login> mechanisms(Listener scram) {
+        List<Login> mechanisms = new ArrayList<>(List.of(Login.SCRAM_SHA_512));
+        if (scram.scramSha256Accepted()) {
+            mechanisms.add(Login.SCRAM_SHA_256);
+        }
+        scram.plainUsers().ifPresent(users -> mechanisms.add(Login.PLAIN));
+        return mechanisms;
+    }
+
+    private static void mechanism(Map<String, String> lines, String prefix, String name, Map<String, String> settings) {
         String mechanism = prefix + name.toLowerCase(Locale.ROOT) + ".";
-        tokens.map(TokenLogins::of)
-                .orElse(Map.of("sasl.jaas.config", "org.apache.kafka.common.security.scram.ScramLoginModule required;"))
-                .forEach((key, value) -> lines.put(mechanism + key, value));
+        settings.forEach((key, value) -> lines.put(mechanism + key, value));
         // Otherwise users who were deleted stay connected for ever.
         lines.put(mechanism + "connections.max.reauth.ms", "3600000");
     }

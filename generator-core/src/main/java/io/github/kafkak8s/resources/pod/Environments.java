@@ -8,6 +8,7 @@ import io.fabric8.kubernetes.api.model.EnvVarSource;
 import io.fabric8.kubernetes.api.model.EnvVarSourceBuilder;
 import io.github.kafkak8s.config.StartScripts;
 import io.github.kafkak8s.config.security.InheritedLogins;
+import io.github.kafkak8s.config.security.PlainLogins;
 import io.github.kafkak8s.layout.PodSet;
 import io.github.kafkak8s.layout.Racks;
 import io.github.kafkak8s.model.placement.Topology;
@@ -37,6 +38,7 @@ public final class Environments {
             variables.add(reference(StartScripts.NODE_IP_VARIABLE, EnvironmentSource.field("status.hostIP")));
         }
         InheritedLogins.variables(podSet).forEach((name, source) -> variables.add(reference(name, source)));
+        PlainLogins.variables(podSet).forEach((name, source) -> variables.add(reference(name, source)));
         variables.addAll(of(podSet.group().pods().environment()));
         return variables;
     }

@@ -9,6 +9,7 @@ import io.github.kafkak8s.model.Namespace;
 import io.github.kafkak8s.model.ZooKeeper;
 import io.github.kafkak8s.model.listener.Certificates;
 import io.github.kafkak8s.model.listener.Listener;
+import io.github.kafkak8s.model.listener.PlainUsers;
 import io.github.kafkak8s.model.listener.Security;
 import io.github.kafkak8s.model.listener.TlsStep;
 import io.github.kafkak8s.model.network.NetworkPeer;
@@ -240,6 +241,7 @@ public final class Catalogue {
         KafkaCluster offered = secured.security(s -> s.step(TlsStep.OFFERED));
         KafkaCluster used = secured.security(s -> s.step(TlsStep.USED));
         Listener client = Listener.plaintext("client", 9092);
+        Listener scram = Listener.scram("client", 9092);
         return List.of(
                 Change.of("Turn on TLS at once", DEDICATED, secured)
                         .advice("Take the [three steps](listeners.md#turn-on-tls-for-a-running-cluster) below."),
@@ -262,6 +264,13 @@ public final class Catalogue {
                                 secured.security(s -> s.certificates(
                                         Certificates.secret("shop-tls").subject("CN=b"))))
                         .advice("First list both subjects in `superUsers(…)`."),
+                Change.of(
+                                "Remove a user from `plainUsers(…)`",
+                                secured.listeners(scram.plainUsers(PlainUsers.inSecret("users", "a", "b"))),
+                                secured.listeners(scram.plainUsers(PlainUsers.inSecret("users", "b"))))
+                        .advice("Accept it when no client logs in as this user."),
+                Change.of("Remove `scramSha256()`", secured.listeners(scram.scramSha256()), secured.listeners(scram))
+                        .advice("Accept it when all clients use `SCRAM-SHA-512`."),
                 Change.of("Turn off TLS", secured, DEDICATED).advice("Apply the three steps in reverse order."),
                 Change.of(
                                 "Allow a different namespace instead of the cluster's own",

@@ -56,7 +56,7 @@ class InheritedRulesTest {
                 arguments(taken(OPEN, Listener.plaintext("internal", 9092)), "have the same name."),
                 arguments(
                         taken(OPEN.passwords("old"), Listener.plaintext("internal", 9094)), "Use Listener.inherited."),
-                arguments(taken(OPEN, CLIENT), "security.inherited.passwords: are missing"),
+                arguments(taken(OPEN.clientUsers("a"), CLIENT), "clientUsers: require passwords(…)."),
                 arguments(taken(LOGINS, Listener.plaintext("client", 9092)), "clientUsers: have no effect"),
                 arguments(taken(LOGINS.clientUsers("a", "a"), CLIENT), "clientUsers[a]: is listed twice, or"),
                 arguments(taken(LOGINS.clientUsers("a\"; x"), CLIENT), "users[a\"; x]: is not a valid user name"),

@@ -15,7 +15,6 @@ import java.util.stream.Stream;
 
 /** A pod of Kafka as a server in this JVM: what its start.sh does, then Kafka's own storage tool and server. */
 final class KafkaNode implements Node {
-    private static final String CLIENTS = "CLIENT://";
     /** Many nodes fit into one JVM, and one that cannot start says so soon. */
     static final Map<String, String> SMALL = Map.of(
             "controlled.shutdown.enable", "false",
@@ -54,7 +53,10 @@ final class KafkaNode implements Node {
                 .map(option -> option.substring(2).split("=", 2))
                 .forEach(property -> System.setProperty(property[0], property[1]));
         Path config = Path.of(start.server().arguments().get(0));
-        Files.writeString(config, ports.moved(start.server().config(), pod));
+        Files.writeString(
+                config,
+                PodVariables.with(
+                        start.server().environment(), ports.moved(start.server().config(), pod)));
         for (ProgramCall call : start.calls()) {
             if (call.program().startsWith("kafka-storage")) {
                 KafkaJars.storageTool(call.arguments());
@@ -81,6 +83,10 @@ final class KafkaNode implements Node {
         Reflection.call(server, "awaitShutdown");
     }
 
+    String setting(String key) {
+        return settings.get(key);
+    }
+
     boolean isBroker() {
         return settings.getOrDefault("process.roles", "broker").contains("broker");
     }
@@ -91,9 +97,14 @@ final class KafkaNode implements Node {
 
     /** Where clients find it. */
     String address() {
+        return address("CLIENT");
+    }
+
+    String address(String listenerName) {
+        String prefix = listenerName + "://";
         return Stream.of(settings.get("advertised.listeners").split(","))
-                .filter(listener -> listener.startsWith(CLIENTS))
-                .map(listener -> listener.substring(CLIENTS.length()))
+                .filter(listener -> listener.startsWith(prefix))
+                .map(listener -> listener.substring(prefix.length()))
                 .findFirst()
                 .orElseThrow();
     }

@@ -9,6 +9,8 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.ScramCredentialInfo;
 import org.apache.kafka.clients.admin.ScramMechanism;
@@ -22,6 +24,7 @@ import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclBindingFilter;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.acl.AclPermissionType;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
@@ -99,9 +102,31 @@ final class KafkaUser {
                 .get());
     }
 
+    /** Asks what everybody may ask who has logged in. */
+    String logsIn() {
+        return attempt(() -> {
+            try (Admin admin = Admin.create(settings)) {
+                admin.listTopics().names().get();
+            }
+        });
+    }
+
+    /** Changes a dynamic setting of one broker. */
+    void configure(int broker, String key, String value) {
+        admin(admin -> admin.incrementalAlterConfigs(Map.of(
+                        new ConfigResource(ConfigResource.Type.BROKER, Integer.toString(broker)),
+                        List.of(new AlterConfigOp(new ConfigEntry(key, value), AlterConfigOp.OpType.SET))))
+                .all()
+                .get());
+    }
+
     void setPassword(String user, String password) {
-        admin(admin -> admin.alterUserScramCredentials(List.of(new UserScramCredentialUpsertion(
-                        user, new ScramCredentialInfo(ScramMechanism.SCRAM_SHA_512, 4096), password)))
+        setPassword(user, password, ScramMechanism.SCRAM_SHA_512);
+    }
+
+    void setPassword(String user, String password, ScramMechanism mechanism) {
+        admin(admin -> admin.alterUserScramCredentials(List.of(
+                        new UserScramCredentialUpsertion(user, new ScramCredentialInfo(mechanism, 4096), password)))
                 .all()
                 .get());
     }
@@ -146,6 +171,13 @@ final class KafkaUser {
                         acl.pattern().name()))));
         acls.sort(null);
         return acls;
+    }
+
+    /** Those that ACLs let the user see. */
+    List<String> topics() {
+        List<String> topics = new ArrayList<>();
+        admin(admin -> topics.addAll(admin.listTopics().names().get()));
+        return topics;
     }
 
     List<String> users() {

@@ -52,6 +52,15 @@ of values; the older names of values in use.
 {{- $change = regexReplaceAll `[$][(][(]([0-9]+) [^)]*[)][)]` $change "${1} and the following ports" | replace "${POD_NODE_IP:-$host}" "NODE_IP" }}
 {{- $says = append $says (printf "brokers would advertise %s on listener %s, so external clients that use the old addresses would be cut off. Keep the current values of %s" $change $listener $path) }}
 {{- end }}
+[% if guard.plainUsers() %]
+{{- /* Only the Secret knows the users of a JAAS entry. */}}
+{{- $entry := get $new.plain $next }}
+{{- range regexFindAll "user_[^ =]+=\"[$][{]plainusers:" (get $old.plain $listener) -1 }}
+{{- if and $entry (not (contains (print " " .) $entry)) (not (hasPrefix "$" $entry)) }}
+{{- $says = append $says (printf "the user %s could no longer log in to listener %s with PLAIN. Keep this user in plainUsers(…) until no client uses it" (regexFind "^[^=]*" . | trimPrefix "user_") $listener) }}
+{{- end }}
+{{- end }}
+[% endif %]
 {{- range get $old.logins $listener | default list }}
 {{- if not (has . (get $new.logins $next | default list)) }}
 {{- $says = append $says (printf "clients that log in to listener %s with %s would be cut off. Keep this mechanism in the description until no client uses it" $listener .) }}
@@ -144,7 +153,11 @@ the users of an installation that was taken over. Argument: the StatefulSet and 
 {{- range regexFindAll "user_[^ =]+=\"[$][{]env:INHERITED_CLIENT[^}]*" $value -1 }}{{ $users = append $users (trimPrefix "user_" .) }}{{ end }}
 {{- end }}
 {{- end }}
-{{- dict "ports" $ports "logins" $logins "outside" $outside "users" (uniq $users) | toJson }}
+[% if guard.plainUsers() %]
+{{- $plain := dict }}
+{{- range $name, $port := $ports }}{{ $_ := set $plain $name (get $settings (printf "listener.name.%s.plain.sasl.jaas.config" $name)) }}{{ end }}
+[% endif %]
+{{- dict[= ' "plain" $plain' if guard.plainUsers() else "" =] "ports" $ports "logins" $logins "outside" $outside "users" (uniq $users) | toJson }}
 {{- end }}
 
 {{- /*

@@ -59,7 +59,7 @@ public final class ConfigSchema {
         prefixed.put(
                 SecurityKeys.refused(layout),
                 Schemas.never(
-                        layout.hasCertificates()
+                        layout.hasAnyCertificates()
                                 ? "set in the Java description"
                                 : "removed, because no listener uses TLS or authentication"));
         properties.replaceAll((key, schema) -> Schemas.orNull(schema));
