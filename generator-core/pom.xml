@@ -15,7 +15,7 @@
 
   <properties>
     <!-- JUnit tags, read by Surefire: a profile has the tests of the first, executions below those of the others. -->
-    <excludedGroups>scan | kafka | zookeeper | thorough</excludedGroups>
+    <excludedGroups>scan | kafka | mirror | zookeeper | thorough</excludedGroups>
     <products.excluded>scan | thorough</products.excluded>
     <products.skip>${skipTests}</products.skip>
     <!-- Each build runs all tests with the Kafka of new clusters, and these with the oldest one. -->
@@ -223,8 +223,9 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>
-          <!-- These classes run in pods, which get them from provisioner.jar and sidecar.jar. -->
+          <!-- These classes run in pods, which get them from mirror.jar, provisioner.jar and sidecar.jar. -->
           <excludes>
+            <exclude>io/github/kafkak8s/mirror/**</exclude>
             <exclude>io/github/kafkak8s/provisioner/**</exclude>
             <exclude>io/github/kafkak8s/sidecar/**</exclude>
           </excludes>
@@ -412,6 +413,59 @@
               </additionalClasspathDependencies>
             </configuration>
           </execution>
+          <!-- MirrorMaker has its own image, so these are the versions of that image, and not those of brokers. -->
+          <execution>
+            <id>mirror-3.9</id>
+            <goals>
+              <goal>test</goal>
+            </goals>
+            <configuration>
+              <reportNameSuffix>mirror-3.9</reportNameSuffix>
+              <forkCount>1</forkCount>
+              <groups>mirror</groups>
+              <excludedGroups>${products.excluded}</excludedGroups>
+              <skipTests>${kafka.between.skip}</skipTests>
+              <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
+              <additionalClasspathDependencies>
+                <additionalClasspathDependency>
+                  <groupId>org.apache.kafka</groupId>
+                  <artifactId>kafka_2.13</artifactId>
+                  <version>3.9.1</version>
+                </additionalClasspathDependency>
+                <additionalClasspathDependency>
+                  <groupId>org.apache.kafka</groupId>
+                  <artifactId>connect-mirror</artifactId>
+                  <version>3.9.1</version>
+                </additionalClasspathDependency>
+              </additionalClasspathDependencies>
+            </configuration>
+          </execution>
+          <execution>
+            <id>mirror-4.3</id>
+            <goals>
+              <goal>test</goal>
+            </goals>
+            <configuration>
+              <reportNameSuffix>mirror-4.3</reportNameSuffix>
+              <forkCount>1</forkCount>
+              <groups>mirror</groups>
+              <excludedGroups>${products.excluded}</excludedGroups>
+              <skipTests>${products.skip}</skipTests>
+              <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
+              <additionalClasspathDependencies>
+                <additionalClasspathDependency>
+                  <groupId>org.apache.kafka</groupId>
+                  <artifactId>kafka_2.13</artifactId>
+                  <version>4.3.1</version>
+                </additionalClasspathDependency>
+                <additionalClasspathDependency>
+                  <groupId>org.apache.kafka</groupId>
+                  <artifactId>connect-mirror</artifactId>
+                  <version>4.3.1</version>
+                </additionalClasspathDependency>
+              </additionalClasspathDependencies>
+            </configuration>
+          </execution>
         </executions>
       </plugin>
       <plugin>
@@ -521,6 +575,7 @@
                 <source>../samples/laptop/src/main/java</source>
                 <source>../samples/migrating/src/main/java</source>
                 <source>../samples/minikube-hostpath/src/main/java</source>
+                <source>../samples/mirrored/src/main/java</source>
                 <source>../samples/observed/src/main/java</source>
                 <source>../samples/ready-chart/src/main/java</source>
                 <source>../samples/secured/src/main/java</source>
@@ -546,7 +601,7 @@
         </property>
       </activation>
       <properties>
-        <excludedGroups>kafka | zookeeper</excludedGroups>
+        <excludedGroups>kafka | mirror | zookeeper</excludedGroups>
         <products.excluded>scan</products.excluded>
         <kafka.oldest>kafka</kafka.oldest>
         <kafka.between.skip>${products.skip}</kafka.between.skip>

@@ -42,6 +42,7 @@ nav:
     - Quick start: README.md
     - Samples: samples/README.md
     - Take over a running Kafka: docs/takeover.md
+    - Copy from another Kafka: docs/mirror-maker.md
   - Describe:
     - Listeners, TLS and access from outside: docs/listeners.md
     - Topics, users and ACLs: docs/topics.md

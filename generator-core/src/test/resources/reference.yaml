@@ -90,6 +90,7 @@ companions.md:
     Kafka-Pixy: [KafkaPixy]
     Telegraf: [Telegraf]
     Kontrol: [KontrolAgent]
+    MirrorMaker: [MirrorMaker]
     Your own companion: [Companion]
     Cluster details for companions: [ClusterAccess]
   parts: [CompanionSettings]

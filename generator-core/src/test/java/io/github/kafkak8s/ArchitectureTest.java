@@ -38,6 +38,7 @@ class ArchitectureTest {
             layout           model
             facts            layout
             rewrite          records model layout
+            mirror
             provisioner
             sidecar
             config           model layout facts
@@ -116,6 +117,19 @@ class ArchitectureTest {
                     "org.apache.kafka.common..",
                     ROOT + ".provisioner..");
 
+    @ArchTest
+    static final ArchRule THE_COMPARISON_KNOWS_ONLY_WHAT_IMAGES_HAVE = classes()
+            .that()
+            .resideInAPackage(ROOT + ".mirror..")
+            .should()
+            .onlyDependOnClassesThat()
+            .resideInAnyPackage(
+                    "java..",
+                    "com.fasterxml.jackson..",
+                    "org.apache.kafka.clients..",
+                    "org.apache.kafka.common..",
+                    ROOT + ".mirror..");
+
     /** It runs next to the classes of the JMX exporter. */
     @ArchTest
     static final ArchRule THE_SIDECAR_KNOWS_ONLY_THE_JDK = room("sidecar", "sidecar");
@@ -124,10 +138,10 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule NOBODY_KNOWS_THE_PROGRAMS_OF_PODS = noClasses()
             .that()
-            .resideOutsideOfPackages(ROOT + ".provisioner..", ROOT + ".sidecar..")
+            .resideOutsideOfPackages(ROOT + ".mirror..", ROOT + ".provisioner..", ROOT + ".sidecar..")
             .should()
             .dependOnClassesThat()
-            .resideInAnyPackage("org.apache.kafka..", ROOT + ".provisioner..", ROOT + ".sidecar..");
+            .resideInAnyPackage("org.apache.kafka..", ROOT + ".mirror..", ROOT + ".provisioner..", ROOT + ".sidecar..");
 
     @ArchTest
     static final ArchRule ONLY_ONE_ROOM_KNOWS_DEKORATE = noClasses()
@@ -160,7 +174,7 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule ONLY_YAML_KNOWS_JACKSON = noClasses()
             .that()
-            .resideOutsideOfPackages(ROOT + ".yaml", ROOT + ".provisioner..")
+            .resideOutsideOfPackages(ROOT + ".yaml", ROOT + ".mirror..", ROOT + ".provisioner..")
             .should()
             .dependOnClassesThat()
             .resideInAPackage("com.fasterxml.jackson..");
@@ -168,7 +182,7 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule ONLY_OUTPUT_TOUCHES_FILES = noClasses()
             .that()
-            .resideOutsideOfPackages(ROOT + ".output", ROOT + ".provisioner..", ROOT + ".sidecar..")
+            .resideOutsideOfPackages(ROOT + ".output", ROOT + ".mirror..", ROOT + ".provisioner..", ROOT + ".sidecar..")
             .should()
             .dependOnClassesThat(resideInAnyPackage("java.nio.file..")
                     .or(DescribedPredicate.describe(

@@ -11,6 +11,8 @@ import java.util.Base64;
  * same bytes, whatever its compiler; a test compares them with the sources.
  */
 public enum ProgramJar {
+    /** The package {@code mirror}. */
+    MIRROR("mirror.jar"),
     /** The package {@code provisioner}. */
     PROVISIONER("provisioner.jar"),
     /** The package {@code sidecar}. */

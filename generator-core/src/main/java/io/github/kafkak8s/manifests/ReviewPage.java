@@ -58,6 +58,7 @@ final class ReviewPage {
         page.text("To operate the running cluster, see [OPERATIONS.md](OPERATIONS.md).");
         ClientPage.section(page, layout);
         TopicPage.section(page, layout);
+        MirrorPage.section(page, layout);
         Deletion.section(page, layout);
         EnvironmentPage.section(page, environments);
         return page.toString();

@@ -12,6 +12,7 @@ import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyPort;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyPortBuilder;
 import io.github.kafkak8s.config.JmxExporter;
 import io.github.kafkak8s.config.companion.CompanionPods;
+import io.github.kafkak8s.config.companion.MirrorPod;
 import io.github.kafkak8s.layout.Endpoint;
 import io.github.kafkak8s.layout.Labels;
 import io.github.kafkak8s.layout.Layout;
@@ -123,7 +124,7 @@ public final class NetworkPolicies {
         return peers;
     }
 
-    /** Without certificates, other pods than brokers need these ports only where the cluster's topics are described. */
+    /** Without certificates, other pods than brokers need these ports only where the cluster's topics are described or copied. */
     private static List<NetworkPeer> administrators(Layout layout, NetworkPeer brokers) {
         List<NetworkPeer> peers = new ArrayList<>(List.of(brokers));
         if (layout.isProvisioned()) {
@@ -132,6 +133,7 @@ public final class NetworkPolicies {
         if (layout.isInheritedWithoutPasswords() && layout.testedListener().isEmpty()) {
             peers.add(pods(Labels.selector(layout.cluster(), Labels.TEST)));
         }
+        MirrorPod.of(layout).ifPresent(mirror -> peers.add(pods(Labels.selector(layout.cluster(), mirror.name()))));
         newControllers(layout).ifPresent(peers::add);
         return peers;
     }

@@ -11,6 +11,7 @@ import io.github.kafkak8s.model.companion.KafbatUi;
 import io.github.kafkak8s.model.companion.KafkaExporter;
 import io.github.kafkak8s.model.companion.KafkaPixy;
 import io.github.kafkak8s.model.companion.KontrolAgent;
+import io.github.kafkak8s.model.companion.MirrorMaker;
 import io.github.kafkak8s.model.companion.Monitoring.Detail;
 import io.github.kafkak8s.model.companion.Telegraf;
 import io.github.kafkak8s.model.listener.Certificates;
@@ -44,7 +45,15 @@ public final class MonitoringBases {
                 .listeners(Listener.mutualTls("client", 9092))
                 .metrics(Metrics.javaAgent())
                 .monitoring(m -> m.podMonitor().alerts().dashboard().label("release", "prometheus"))
-                .companions(KafkaExporter.standard(), KafbatUi.login("ui"));
+                .companions(
+                        KafkaExporter.standard(),
+                        KafbatUi.login("ui"),
+                        MirrorMaker.from("old.example.com:9093")
+                                .tls("old-ca")
+                                .clientCertificate("old-user", "user.crt", "user.key")
+                                .topics("shop[.].*")
+                                .groups("shop-.*")
+                                .config("tasks.max", "4"));
     }
 
     /** Some brokers are controllers, whose metrics Kafka mixes with those of the broker. */
@@ -73,6 +82,7 @@ public final class MonitoringBases {
                         KafbatUi.login("ui").peers(NetworkPeer.namespace("ingress")),
                         Cmak.of(Image.of("example.com/cmak:1"), "ui"),
                         KafkaPixy.standard(),
+                        MirrorMaker.from("old:9092").login(MirrorMaker.Mechanism.PLAIN, "mirror", "old-login"),
                         KontrolAgent.of(Image.of("example.com/kontrol:1"), "kontrol.ops.svc"),
                         Telegraf.toOpenTsdb("tsdb.example.com").envFromSecret("tsdb"));
     }

@@ -9,6 +9,7 @@ import com.example.kafka.LaptopKafka;
 import com.example.kafka.MigratingKafka;
 import com.example.kafka.MineKafka;
 import com.example.kafka.MinikubeKafka;
+import com.example.kafka.MirroredKafka;
 import com.example.kafka.ObservedKafka;
 import com.example.kafka.OrdersKafka;
 import com.example.kafka.PaymentsKafka;
@@ -54,6 +55,7 @@ public final class Samples {
             Map.entry("laptop", new LaptopKafka()),
             Map.entry("migrating", new MigratingKafka()),
             Map.entry("minikube-hostpath", new MinikubeKafka()),
+            Map.entry("mirrored", new MirroredKafka()),
             Map.entry("observed", new ObservedKafka()),
             Map.entry("taken-over", new MineKafka()),
             Map.entry("ready-chart", new ReadyKafka()),

@@ -47,6 +47,7 @@ class SmallClusterTest {
             BrokerPool: name
             Brokers: count firstNodeId leaving logFolder metadataStorage mountPath nodeIds
             Claim: size
+            ClientCertificate: certificateKey privateKeyKey secret
             Cmak: loginSecret
             CompanionSettings: image peers
             ConfigMapKey: configMap key
@@ -76,8 +77,10 @@ class SmallClusterTest {
             KontrolAgent: app masters role
             Listener: allowed certificates name openAccepted plainUsers port protocol scramSha256Accepted tokens
             LocalVolumes: size
+            Login: mechanism secret user
             Metadata: annotations labels
             Migration: phase
+            MirrorMaker: authority bootstrapServers clientCertificate config encrypted groups login topics
             Monitoring: detail discovery exporterConfig hasDashboard labels
             Mount: path readOnly volume
             NamedPort: name number

@@ -21,7 +21,7 @@ class GoldenVersionsTest {
 
     @Test
     void theNewestVersionOfEachLineIsTested() throws Exception {
-        assertThat(values("//additionalClasspathDependency[artifactId='kafka_2.13']/version"))
+        assertThat(values("[groups!='mirror']//additionalClasspathDependency[artifactId='kafka_2.13']/version"))
                 .isEqualTo(
                         KafkaVersion.NEWEST.stream().map(KafkaVersion::toString).toList());
         assertThat(Samples.root().resolve("docs/tests.md"))

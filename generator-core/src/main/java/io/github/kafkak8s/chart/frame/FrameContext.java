@@ -9,6 +9,7 @@ import io.github.kafkak8s.check.pods.EnvironmentRules;
 import io.github.kafkak8s.check.pods.HeapRules;
 import io.github.kafkak8s.check.pods.ImageRules;
 import io.github.kafkak8s.config.companion.CompanionPods;
+import io.github.kafkak8s.config.companion.MirrorPod;
 import io.github.kafkak8s.layout.DataVolume;
 import io.github.kafkak8s.layout.Layout;
 import io.github.kafkak8s.layout.Names;
@@ -19,6 +20,7 @@ import io.github.kafkak8s.layout.StopDelay;
 import io.github.kafkak8s.model.KafkaCluster;
 import io.github.kafkak8s.model.Metrics;
 import io.github.kafkak8s.model.companion.Companion;
+import io.github.kafkak8s.model.companion.MirrorMaker;
 import io.github.kafkak8s.model.companion.Monitoring.Discovery;
 import io.github.kafkak8s.model.placement.Placement;
 import io.github.kafkak8s.model.pod.Additions;
@@ -122,6 +124,9 @@ final class FrameContext {
         context.put("metricsPort", cluster.metrics() instanceof Metrics.Exporter exporter ? exporter.port() : "");
         context.put("needed", needed());
         context.put("pages", pages());
+        context.put(
+                "mirrored",
+                MirrorPod.of(layout).map(MirrorMaker::bootstrapServers).orElse(""));
         context.put(
                 "openPorts",
                 layout.podSets().stream()

@@ -15,6 +15,7 @@ import io.github.kafkak8s.layout.Login;
 import io.github.kafkak8s.layout.Names;
 import io.github.kafkak8s.layout.Port;
 import io.github.kafkak8s.model.companion.Companion;
+import io.github.kafkak8s.model.companion.MirrorMaker;
 import io.github.kafkak8s.model.pod.Additions;
 import io.github.kafkak8s.model.pod.ExtraContainer;
 import java.util.ArrayList;
@@ -65,7 +66,11 @@ public final class CompanionRules {
                             + " Add Listener.plaintext(\"client\", 9092).");
             here.addIf(login.isInherited() && !login.application().uses().isEmpty(), ApplicationRules.WITHOUT_TLS);
             CompanionPods.problems(layout, companion).forEach(here::add);
-            ImageRules.scripts(here.at(".image"), companion.settings().image());
+            if (companion instanceof MirrorMaker mirror) {
+                MirrorRules.check(layout, mirror, here);
+            } else {
+                ImageRules.scripts(here.at(".image"), companion.settings().image());
+            }
             PeerRules.check(here.at(".peers"), companion.settings().peers());
             here.addIf(
                     !layout.cluster().networking().networkPolicies()
@@ -75,6 +80,10 @@ public final class CompanionRules {
                             + " Remove the peers, or remove networkPolicies(false).");
             if (NameRules.label(here, Names.companion(layout.cluster(), companion.name()))) {
                 container(layout, here, companion, companion.isSidecar() ? ports : new ArrayList<>());
+            }
+            if (companion instanceof MirrorMaker) {
+                // Its files come from the generator, and its own rules have seen what users put into them.
+                continue;
             }
             CompanionPods.files(layout, companion).forEach((name, text) -> {
                 here.addIf(
@@ -97,7 +106,13 @@ public final class CompanionRules {
         Additions pod =
                 companion.isSidecar() ? CompanionPods.sidecar(layout, companion) : CompanionPods.pod(layout, companion);
         for (ExtraContainer container : pod.containers()) {
-            ContainerRules.container(problems, container, new HashSet<>());
+            // MirrorMaker's own rules name the option with a wrong Secret, instead of a variable.
+            ContainerRules.container(
+                    problems,
+                    companion instanceof MirrorMaker
+                            ? ExtraContainer.of(container.name(), container.image(), container.resources())
+                            : container,
+                    new HashSet<>());
             ContainerRules.ports(problems, container.ports(), taken);
         }
         List<Port> ports = Port.of(pod);

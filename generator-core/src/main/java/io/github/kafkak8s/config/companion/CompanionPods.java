@@ -8,6 +8,7 @@ import io.github.kafkak8s.layout.PodNames;
 import io.github.kafkak8s.layout.PodSet;
 import io.github.kafkak8s.model.companion.ClusterAccess;
 import io.github.kafkak8s.model.companion.Companion;
+import io.github.kafkak8s.model.companion.MirrorMaker;
 import io.github.kafkak8s.model.pod.Additions;
 import io.github.kafkak8s.model.pod.Environment;
 import io.github.kafkak8s.model.pod.EnvironmentReference;
@@ -60,11 +61,15 @@ public final class CompanionPods {
             container = container.mountReadOnly(CREDENTIALS, ClusterAccess.CREDENTIALS);
             pod = pod.volume(PodVolume.secret(CREDENTIALS, login.secret()));
         }
-        return pod.container(container);
+        return companion instanceof MirrorMaker mirror
+                ? MirrorPod.withSecrets(layout, mirror, container, pod)
+                : pod.container(container);
     }
 
     public static SortedMap<String, String> files(Layout layout, Companion<?> companion) {
-        return new TreeMap<>(companion.files(DerivedAccess.of(layout, companion)));
+        return companion instanceof MirrorMaker mirror
+                ? MirrorPod.files(layout, mirror)
+                : new TreeMap<>(companion.files(DerivedAccess.of(layout, companion)));
     }
 
     /** The Secrets that companions need and nobody makes for them, by name, with the keys that they must have. */
@@ -81,6 +86,10 @@ public final class CompanionPods {
                             .add(source.key()));
             secrets.remove(Login.of(layout, companion).secret());
         }
+        MirrorPod.of(layout).stream()
+                .flatMap(mirror -> MirrorPod.keys(mirror).stream())
+                .forEach(key -> secrets.computeIfAbsent(key.getKey(), name -> new TreeSet<>())
+                        .add(key.getValue()));
         return secrets;
     }
 

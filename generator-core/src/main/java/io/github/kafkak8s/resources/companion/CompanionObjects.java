@@ -8,12 +8,15 @@ import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.ProbeBuilder;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.api.model.apps.DeploymentStrategyBuilder;
+import io.github.kafkak8s.config.ProgramJar;
 import io.github.kafkak8s.config.companion.CompanionPods;
 import io.github.kafkak8s.layout.Labels;
 import io.github.kafkak8s.layout.Layout;
 import io.github.kafkak8s.layout.Names;
 import io.github.kafkak8s.layout.Port;
 import io.github.kafkak8s.model.companion.Companion;
+import io.github.kafkak8s.model.companion.MirrorMaker;
 import io.github.kafkak8s.model.pod.Additions;
 import io.github.kafkak8s.resources.ConfigMaps;
 import io.github.kafkak8s.resources.Meta;
@@ -49,8 +52,7 @@ public final class CompanionObjects {
         SortedMap<String, String> files = CompanionPods.files(layout, companion);
         List<HasMetadata> objects = new ArrayList<>();
         if (!files.isEmpty()) {
-            objects.add(
-                    new ConfigMapBuilder().withMetadata(meta()).withData(files).build());
+            objects.add(configMap(files));
         }
         // Prometheus asks the pods themselves.
         List<Port> served = ports.stream().filter(port -> !port.isMetrics()).toList();
@@ -72,8 +74,23 @@ public final class CompanionObjects {
         return objects;
     }
 
+    private HasMetadata configMap(SortedMap<String, String> files) {
+        ConfigMapBuilder configMap = new ConfigMapBuilder().withMetadata(meta()).withData(files);
+        if (companion instanceof MirrorMaker) {
+            configMap.addToBinaryData(ProgramJar.MIRROR.file(), ProgramJar.MIRROR.base64());
+        }
+        return configMap.build();
+    }
+
     private HasMetadata deployment(SortedMap<String, String> files) {
         Deployment deployment = SupportPod.deployment(layout, meta(), companion.name(), pod);
+        if (companion instanceof MirrorMaker) {
+            // Two pods would share the tasks, but cannot send each other new settings.
+            deployment
+                    .getSpec()
+                    .setStrategy(
+                            new DeploymentStrategyBuilder().withType("Recreate").build());
+        }
         PodTemplateSpec template = deployment.getSpec().getTemplate();
         template.getMetadata().getAnnotations().putAll(ConfigMaps.checksums(files));
         template.getMetadata().getAnnotations().putAll(Scraping.annotations(layout.cluster(), ports));

@@ -1,0 +1,149 @@
+package io.github.kafkak8s.mirror;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.apache.kafka.clients.admin.Config;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
+
+/** Compares names, partitions and settings of topics. */
+final class Topics {
+    private static final String LEAVE_OUT = " Copy these topics in another way, and leave them out of topics(...).";
+
+    private final Cluster source;
+    private final Cluster target;
+    private final SortedMap<String, TopicDescription> old;
+    private final SortedMap<String, TopicDescription> copies;
+
+    private Topics(Cluster source, Cluster target) {
+        this.source = source;
+        this.target = target;
+        this.old = source.topics();
+        this.copies = target.topics();
+    }
+
+    /** Lists the topics of both clusters, and refuses a cluster that would be copied into itself. */
+    static Topics of(Cluster source, Cluster target) {
+        Topics topics = new Topics(source, target);
+        topics.requireTwoClusters();
+        return topics;
+    }
+
+    /** Two clusters can have the same cluster id, but the ids of topics are random. */
+    private void requireTwoClusters() {
+        old.forEach((name, topic) -> {
+            if (copies.containsKey(name)
+                    && !Uuid.ZERO_UUID.equals(topic.topicId())
+                    && copies.get(name).topicId().equals(topic.topicId())) {
+                throw new Problem(
+                        "The old cluster is the new cluster itself, so MirrorMaker would duplicate records without end."
+                                + " Correct the address in MirrorMaker.from(...).",
+                        true);
+            }
+        });
+    }
+
+    /** All topics of the new cluster. */
+    Map<String, TopicDescription> ofTarget() {
+        return copies;
+    }
+
+    /** Returns the selected partitions that both clusters have. */
+    List<TopicPartition> compare(MirrorFile file, Report report) {
+        SortedMap<String, TopicDescription> selected = new TreeMap<>();
+        old.forEach((name, topic) -> {
+            if (file.selects("topics", name)) {
+                selected.put(name, topic);
+            } else if (file.matches("topics", name)) {
+                report.warn("MirrorMaker treats these topics as internal, and does not copy them: %s.", name);
+            }
+        });
+        if (selected.isEmpty()) {
+            report.differs("The old cluster lists no topic to copy. Check topics(...), and the ACLs of the user.", "");
+        }
+        List<TopicPartition> shared = new ArrayList<>();
+        selected.forEach((name, topic) -> {
+            if (name.endsWith("heartbeats")) {
+                report.differs(
+                        "MirrorMaker adds the prefix \"old.\" to the names of these topics: %s." + LEAVE_OUT, name);
+            } else if (copies.containsKey(name)) {
+                shared.addAll(shared(topic, report));
+            } else {
+                report.differs(missing(name), name);
+            }
+        });
+        settings(new TreeSet<>(shared.stream().map(TopicPartition::topic).toList()), report);
+        return shared;
+    }
+
+    private static String missing(String topic) {
+        if (topic.startsWith(".")) {
+            return "MirrorMaker cannot copy topics whose names start with a dot: %s." + LEAVE_OUT;
+        }
+        return topic.matches(".*[-.]internal")
+                ? "Topics missing in the new cluster: %s. Only the images of Kafka 4 copy topics whose names end with \"internal\"."
+                : "Topics missing in the new cluster: %s.";
+    }
+
+    private List<TopicPartition> shared(TopicDescription topic, Report report) {
+        int before = topic.partitions().size();
+        int now = copies.get(topic.name()).partitions().size();
+        if (now < before) {
+            report.differs("Topics with fewer partitions in the new cluster: %s.", topic.name());
+        } else if (now > before) {
+            report.warn(
+                    "these topics have more partitions in the new cluster, so keys move to other partitions: %s.",
+                    topic.name());
+        }
+        return partitions(topic).subList(0, Math.min(before, now));
+    }
+
+    /** MirrorMaker does not copy what a topic inherits from the {@code server.properties} of the old brokers. */
+    private void settings(Set<String> topics, Report report) {
+        Map<String, Config> before = source.settings(topics);
+        Map<String, Config> now = target.settings(topics);
+        for (String topic : topics) {
+            Config was = before.get(topic);
+            Config is = now.get(topic);
+            if (deletes(is) && kept(is, "retention.ms") < kept(was, "retention.ms")) {
+                report.warn(
+                        "the new cluster keeps records for a shorter time (retention.ms, cleanup.policy) in: %s.",
+                        topic);
+            }
+            if (deletes(is) && kept(is, "retention.bytes") < kept(was, "retention.bytes")) {
+                report.warn("the new cluster keeps fewer bytes (retention.bytes) in: %s.", topic);
+            }
+            if (limit(is, "max.message.bytes") < limit(was, "max.message.bytes")) {
+                report.warn("the new cluster accepts only smaller records (max.message.bytes) in: %s.", topic);
+            }
+        }
+    }
+
+    private static boolean deletes(Config topic) {
+        ConfigEntry policy = topic.get("cleanup.policy");
+        return policy == null || policy.value().contains("delete");
+    }
+
+    private static long kept(Config topic, String key) {
+        return deletes(topic) ? limit(topic, key) : Long.MAX_VALUE;
+    }
+
+    private static long limit(Config topic, String key) {
+        ConfigEntry entry = topic.get(key);
+        long value = entry == null || entry.value() == null ? -1 : Long.parseLong(entry.value());
+        return value < 0 ? Long.MAX_VALUE : value;
+    }
+
+    static List<TopicPartition> partitions(TopicDescription topic) {
+        return topic.partitions().stream()
+                .map(partition -> new TopicPartition(topic.name(), partition.partition()))
+                .toList();
+    }
+}
