@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.kafkak8s.Generator;
 import io.github.kafkak8s.model.KafkaCluster;
 import io.github.kafkak8s.model.companion.KafbatUi;
+import io.github.kafkak8s.model.companion.MirrorMaker;
 import io.github.kafkak8s.model.listener.Access;
 import io.github.kafkak8s.model.listener.Certificates;
 import io.github.kafkak8s.model.listener.Listener;
@@ -204,6 +205,14 @@ class LostClientsTest {
                         outside(Access.nodePorts("nodes.example.com", 30100)),
                         outside(Access.nodePorts("nodes.example.com", 30200))))
                 .containsExactly("clients:shop-broker:public");
+    }
+
+    @Test
+    void mirrorMakerComesAndGoes() {
+        KafkaCluster mirrored = DEDICATED.companions(MirrorMaker.from("old:9092"));
+
+        assertKept(DEDICATED, mirrored);
+        assertKept(mirrored, DEDICATED);
     }
 
     private static KafkaCluster outside(Access access) {
