@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.github.kafkak8s.chart.values.ChartValue;
 import io.github.kafkak8s.chart.values.trees.Trees;
+import io.github.kafkak8s.layout.Layout;
 import io.github.kafkak8s.model.KafkaCluster;
 import io.github.kafkak8s.yaml.Yaml;
 import java.io.IOException;
@@ -48,7 +49,11 @@ class UpgradeSafetyTest {
         Set<String> announced = new TreeSet<>();
         List<ChartValue> values = defaults.values();
         for (ChartValue value : values) {
-            if (!Thorough.hasTurn(values.indexOf(value) + turn, bases().size())) {
+            // SwitchUpgradeTest has the switches, and a value behind a switch that is off changes nothing.
+            boolean isOfSwitch = value.path().equals("storage.persistent")
+                    || (value.path().startsWith("controller.")
+                            && Layout.of(defaults.cluster()).controllers().isEmpty());
+            if (isOfSwitch || !Thorough.hasTurn(values.indexOf(value) + turn, bases().size())) {
                 continue;
             }
             if (value.immutable()) {
