@@ -11,11 +11,17 @@ import java.util.Optional;
 /**
  * What a Kafka pod listens to.
  *
- * @param port of the pod; the listener has its name, in capital letters
+ * @param name in Kafka's settings
+ * @param port of the pod
  * @param protocol how Kafka talks there
  * @param clients the described listener; absent for the cluster's own connections
  */
-public record Endpoint(Port port, SecurityProtocol protocol, Optional<Listener> clients) {
+public record Endpoint(String name, Port port, SecurityProtocol protocol, Optional<Listener> clients) {
+    /** One with the name of its port, in capital letters. */
+    private Endpoint(Port port, SecurityProtocol protocol, Optional<Listener> clients) {
+        this(port.name().toUpperCase(Locale.ROOT).replace('-', '_'), port, protocol, clients);
+    }
+
     /** Those for the cluster's own connections of one kind, the one that pods use first. */
     static List<Endpoint> internal(Security security, Port port, Port withTls, boolean login) {
         Endpoint open = new Endpoint(
@@ -33,9 +39,14 @@ public record Endpoint(Port port, SecurityProtocol protocol, Optional<Listener> 
         return new Endpoint(Port.of(listener), listener.protocol(), Optional.of(listener));
     }
 
-    /** Its name in Kafka's settings. */
-    public String name() {
-        return port.name().toUpperCase(Locale.ROOT).replace('-', '_');
+    /** Whether clients use this one, too. The names of their listeners have no underscores, which Kafka's may have. */
+    boolean isSharedWith(Listener listener) {
+        return port.number() == listener.port() && name.replace("_", "").equalsIgnoreCase(listener.name());
+    }
+
+    /** The same, for these clients as well. */
+    Endpoint with(Listener listener) {
+        return new Endpoint(name, Port.of(listener), listener.protocol(), Optional.of(listener));
     }
 
     /** Its entry in {@code listeners}: without a host it is bound to all addresses, IPv6 included. */

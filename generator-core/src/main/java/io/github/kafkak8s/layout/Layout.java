@@ -154,9 +154,9 @@ public final class Layout {
     /** Only an installation that is taken over may have one listener for both. */
     private Endpoint sharedWithClients(Endpoint between) {
         return clientListeners().stream()
-                .filter(listener -> inherited().isPresent() && Port.of(listener).equals(between.port()))
+                .filter(listener -> inherited().isPresent() && between.isSharedWith(listener))
                 .findFirst()
-                .map(Endpoint::of)
+                .map(between::with)
                 .orElse(between);
     }
 

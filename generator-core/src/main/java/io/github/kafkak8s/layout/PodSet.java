@@ -143,8 +143,9 @@ public record PodSet(Layout layout, Kind kind, Optional<String> pool, String pat
         if (kind == Kind.BROKER) {
             endpoints.addAll(layout.replication());
             layout.clientListeners().stream()
+                    .filter(listener -> endpoints.stream()
+                            .noneMatch(shared -> shared.clients().equals(Optional.of(listener))))
                     .map(Endpoint::of)
-                    .filter(endpoint -> !endpoints.contains(endpoint))
                     .forEach(endpoints::add);
         }
         if (isWithKRaft() && isQuorum()) {

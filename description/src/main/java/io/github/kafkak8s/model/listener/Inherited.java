@@ -82,7 +82,8 @@ public record Inherited(
 
     /**
      * Describes the inter-broker listener of the existing installation. The listener is not encrypted, and requires a login only if you set
-     * {@link #passwords} or {@link #jaas}. If clients also use this listener, add a {@link Listener} with the same name and port.
+     * {@link #passwords} or {@link #jaas}. If clients also use this listener, add a {@link Listener} with the same port, and the same name
+     * without underscores.
      *
      * <p>Caution: if old and new brokers have no listener in common, replication between them stops, even though all pods are ready.
      *

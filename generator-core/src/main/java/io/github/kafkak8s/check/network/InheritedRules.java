@@ -111,8 +111,9 @@ public final class InheritedRules {
                     ".controllerPort",
                     inherited.controllerPort() + " is already used by the listener " + listener.name()
                             + ". Use the port in controller.quorum.voters.");
-            boolean sameName = listener.name().equals(name.toLowerCase(Locale.ROOT));
             boolean samePort = listener.port() == inherited.port();
+            boolean sameName =
+                    listener.name().equals((samePort ? name.replace("_", "") : name).toLowerCase(Locale.ROOT));
             problems.addIf(
                     sameName != samePort,
                     name + " (port " + inherited.port() + ") and the client listener " + listener.name() + " (port "
