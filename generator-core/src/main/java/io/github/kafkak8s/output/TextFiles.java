@@ -1,6 +1,9 @@
 package io.github.kafkak8s.output;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -82,7 +85,7 @@ public final class TextFiles {
     }
 
     /**
-     * The text of a file that somebody else wrote.
+     * The text of a file that somebody else wrote, in UTF-8 or, as Windows PowerShell does, in UTF-16 with a byte-order mark.
      *
      * @throws OutputException if it cannot be read, or is larger than any such file
      */
@@ -91,11 +94,30 @@ public final class TextFiles {
             if (Files.size(path) > MOST_BYTES) {
                 throw new OutputException(path + " is larger than " + MOST_BYTES + " bytes.");
             }
-            return Files.readString(path);
+            return decode(path, Files.readAllBytes(path));
         } catch (NoSuchFileException e) {
             throw new OutputException("the file " + path + " does not exist.");
         } catch (IOException e) {
             throw new OutputException("cannot read " + path, e);
         }
+    }
+
+    private static String decode(Path path, byte[] bytes) {
+        int mark = bytes.length < 2 ? 0 : ByteBuffer.wrap(bytes).getChar();
+        Charset charset = mark == 0xFEFF || mark == 0xFFFE ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8;
+        CharBuffer decoded = CharBuffer.allocate(bytes.length);
+        boolean isWhole = !charset.newDecoder()
+                .decode(ByteBuffer.wrap(bytes), decoded, true)
+                .isError();
+        String text = decoded.flip().toString();
+        // UTF-16 without a byte-order mark is valid UTF-8, but every second byte is 0.
+        int wrong = text.indexOf('\0') >= 0 ? text.indexOf('\0') : isWhole ? -1 : text.length();
+        if (wrong >= 0) {
+            throw new OutputException(
+                    path + ": line " + (text.substring(0, wrong) + ".").lines().count() + " is not valid " + charset
+                            + " text. The file may use another encoding, such as Latin-1. Save it as UTF-8.");
+        }
+        // Appending with >> leaves further marks at the start of lines.
+        return text.replaceAll("(?m)^\uFEFF", "");
     }
 }

@@ -102,6 +102,10 @@ public final class ForeignYaml {
             return new Part(line, "", Map.of(), items);
         }
         String text = node.getTag().equals(Tag.NULL) ? "" : ((ScalarNode) node).getValue();
+        if (node.getTag().equals(Tag.BOOL)) {
+            // Kubernetes reads YAML 1.1, which has many spellings of the two.
+            text = Boolean.toString(text.matches("(?i)true|yes|on"));
+        }
         return new Part(line, text, Map.of(), List.of());
     }
 
