@@ -54,7 +54,7 @@ class ArchitectureTest {
             chart            model layout rewrite config resources yaml chart.template chart.discovery chart.values chart.frame
             changes          records model layout facts check yaml
             plan             layout facts yaml changes
-            takeover         records model layout check yaml
+            takeover         records model layout config check yaml
             output           model layout
             """;
 

@@ -1,5 +1,6 @@
 /**
- * Takes over Kafka that something else installed: its description, and the steps to it and back.
+ * Takes over Kafka that something else installed: its description, and the steps to it and back. If {@link
+ * io.github.kafkak8s.takeover.description.Obstacles} stand against that, the description is of a new cluster with MirrorMaker.
  *
  * <p>Another chart begins with a file of its objects among the fixtures of {@code ImportTest}. What its image does by itself is in {@link
  * io.github.kafkak8s.takeover.input.Distribution}, and the places where settings may be in {@link

@@ -27,7 +27,7 @@ public final class AnyImport {
             Import.Result result = Import.of(Source.request(objects, Optional.of(nodeFiles), ImportTest.ALL));
             assertThat(result.className()).matches("[A-Z][A-Za-z0-9]*Kafka");
             assertThat(result.files())
-                    .hasSizeLessThan(4)
+                    .hasSizeLessThan(5)
                     .allSatisfy((file, text) -> assertThat(file).matches("takeover/[a-z0-9-]+/[A-Za-z.]+"));
             return Optional.of(result);
         } catch (ImportException refused) {

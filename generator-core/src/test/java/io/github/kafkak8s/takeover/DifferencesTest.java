@@ -8,10 +8,12 @@ import io.github.kafkak8s.model.KafkaCluster;
 import io.github.kafkak8s.model.listener.Inherited;
 import io.github.kafkak8s.model.storage.Storage;
 import io.github.kafkak8s.model.unit.Size;
+import io.github.kafkak8s.takeover.input.Installations;
 import io.github.kafkak8s.takeover.input.KafkaSet;
 import io.github.kafkak8s.takeover.input.KubernetesObjects;
 import io.github.kafkak8s.takeover.input.NodeFiles;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -24,7 +26,11 @@ class DifferencesTest {
     private static final KafkaCluster RIGHT = Source.BITNAMI_22.read().cluster();
 
     private static List<String> differences(KafkaCluster cluster) {
-        List<KafkaSet> sets = KafkaSet.of(KubernetesObjects.of(Source.BITNAMI_22.objects()));
+        List<KafkaSet> sets = ((Installations.Workloads) Installations.choose(
+                        KubernetesObjects.of(Source.BITNAMI_22.objects(), Optional.empty()),
+                        Optional.empty(),
+                        Optional.empty()))
+                .sets();
         return Differences.of(
                 cluster, sets, NodeFiles.of(Source.BITNAMI_22.nodeFiles().orElseThrow()));
     }

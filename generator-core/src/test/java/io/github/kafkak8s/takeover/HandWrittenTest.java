@@ -117,6 +117,14 @@ class HandWrittenTest {
                                         "")
                                 + configMap("more", "ROOT", "/var/lib/kafka/data"),
                         ".logFolder(\"b\")"),
+                // Nobody else reaches a listener for port forwarding, so clients use that of the brokers.
+                arguments(
+                        set(
+                                env(
+                                        "{name: KAFKA_ADVERTISED_LISTENERS, value: 'PLAINTEXT://$HOSTNAME:9092,HOST://localhost:29092'}",
+                                        "{name: KAFKA_LISTENER_SECURITY_PROTOCOL_MAP, value: 'PLAINTEXT:PLAINTEXT,HOST:PLAINTEXT'}"),
+                                ""),
+                        "Listener.plaintext(\"plaintext\", 9092).anyPeer()"),
                 // The pods need another Service for their names.
                 arguments(
                         set(env(), "") + service("clusterIP: 10.0.0.7, ports: [{port: 9092}]"),

@@ -77,7 +77,7 @@ class ImportRefusalsTest {
                 arguments(
                         Source.BITNAMI_17,
                         change("/bitnami/kafka/data", "\"/bitnami/kafka/data,/tmp/data\""),
-                        "mine-kafka has only some of its log directories on volume claims"),
+                        "has only some of its log directories on volume claims"),
                 arguments(
                         Source.BITNAMI_17,
                         change("replicas: 1", "replicas: 3"),
@@ -87,18 +87,12 @@ class ImportRefusalsTest {
                         change(
                                 "sasl.mechanism.inter.broker.protocol=PLAIN",
                                 "sasl.mechanism.inter.broker.protocol=OAUTHBEARER"),
-                        "The old pods authenticate to each other with OAUTHBEARER"),
+                        "the old pods authenticate to each other with OAUTHBEARER"),
                 arguments(
                         Source.BITNAMI_32,
                         (UnaryOperator<String>)
                                 text -> text.replace("CONTROLLER:", "CTRL:").replace("names=CONTROLLER", "names=CTRL"),
-                        "The controller listener is named CTRL, but the new pods name it CONTROLLER"),
-                arguments(
-                        Source.BITNAMI_31,
-                        change(
-                                "valueFrom:\n              secretKeyRef:\n                key: client-passwords",
-                                "value: hunter2\n            x:\n              y:\n                z: a"),
-                        "the new pods need this password in a Secret, under the key client-passwords"),
+                        "the controller listener is named CTRL, but the new pods name it CONTROLLER"),
                 arguments(
                         Source.BITNAMI_31,
                         change("CLIENT://advertised-address-placeholder:9092", "CLIENT://kafka.example.com:9092"),
@@ -136,10 +130,10 @@ class ImportRefusalsTest {
                 arguments(
                         Source.BITNAMI_22,
                         change("INTERNAL:PLAINTEXT", "INTERNAL:SSL"),
-                        "The old pods connect to each other with TLS (INTERNAL is SSL)."),
+                        "the old pods connect to each other with TLS (INTERNAL is SSL)."),
                 arguments(
                         Source.BITNAMI_22,
-                        change("CLIENT:PLAINTEXT", "CLIENT:SASL_SSL"),
+                        change("CLIENT:PLAINTEXT", "CLIENT:SSL"),
                         "kafka-k8s.accept=listener:CLIENT"),
                 arguments(
                         Source.BITNAMI_22,

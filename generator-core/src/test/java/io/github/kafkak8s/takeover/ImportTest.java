@@ -112,7 +112,7 @@ class ImportTest {
                         .set("auto.create.topics.enable", "false")
                         """),
                 arguments(Source.KAFKACLUSTER, """
-                        ZooKeeper.external("zk-headless.default.svc.cluster.local:2181")
+                        ZooKeeper.external("zk-headless.default.svc.cluster.local:2181/test-cluster-1-new")
                         Storage.emptyDir().sizeLimit(Size.of("50G"))
                         .set("leader.imbalance.per.broker.percentage", "10")
                         .set("compression.type", "gzip")
@@ -199,14 +199,31 @@ class ImportTest {
         });
     }
 
-    /** MirrorMaker asks for three replicas of its own topics. */
     @Test
-    void aSmallClusterCanReceiveACopy() {
-        String small = Source.STRIMZI.objects().replace("replicas: 3", "replicas: 1");
+    void controllersNeedNoProtocolMap() {
+        assertThat(Attempt.ofCase("no-protocol-map").source()).contains("Inherited.between(\"PLAINTEXT\", 9092))");
+    }
 
-        assertThat(Source.STRIMZI.read(ALL).page()).contains("\nreplication.factor=3\n```");
-        assertThat(Import.of(Source.request(small, Optional.empty(), ALL)).page())
-                .contains("\nreplication.factor=1\n", "\noffset-syncs.topic.replication.factor=1\n");
+    @Test
+    void generatedIdsMayBeInOrder() {
+        Attempt one = Attempt.of("cases/generated-ids");
+
+        assertThat(one.ids("kafka", 1001).source()).contains(".nodeIds(1001)");
+        assertThat(one.replace("replicas: 1", "replicas: 3")
+                        .ids("kafka", 1001, 1002, 1003)
+                        .source())
+                .contains(".nodeIds(1001, 1002, 1003)");
+    }
+
+    @Test
+    void anOverriddenRetentionStopsNobody() {
+        Attempt both = Attempt.ofCase("good").replace("        - env:\n", """
+                        - env:
+                          - {name: KAFKA_LOG_RETENTION_HOURS, value: "1"}
+                          - {name: KAFKA_LOG_RETENTION_MS, value: "-1"}
+                """);
+
+        assertThat(both.source()).contains(".set(\"log.retention.ms\", \"-1\")").doesNotContain("hours");
     }
 
     @Test

@@ -49,8 +49,12 @@ enum Source {
 
     /** What kubectl prints of it. */
     String objects() {
-        String file = "/takeover/" + name().toLowerCase(Locale.ROOT).replace('_', '-') + ".yaml";
-        try (InputStream text = Source.class.getResourceAsStream(file)) {
+        return objects(name().toLowerCase(Locale.ROOT).replace('_', '-'));
+    }
+
+    /** Those of a file of the test data, without its extension. */
+    static String objects(String file) {
+        try (InputStream text = Source.class.getResourceAsStream("/takeover/" + file + ".yaml")) {
             return new String(text.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -3,6 +3,7 @@ package io.github.kafkak8s.maven;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -64,5 +65,35 @@ class ImportIT {
         assertThat(rendered.exitCode()).as(rendered.output()).isZero();
         assertThat(project.resolve("target/kafka-k8s/mine/manifests/kustomization.yaml"))
                 .exists();
+    }
+
+    @Test
+    void aMoveAndItsTopicsAreDescribedFromFilesOfPowerShell() throws IOException {
+        Path project = SampleProject.copy("taken-over", folder);
+        Files.delete(project.resolve("src/main/java/com/example/kafka/MineKafka.java"));
+        String objects = Files.readString(Path.of(
+                System.getProperty("rootDirectory"), "generator-core/src/test/resources/takeover/cases/good.yaml"));
+        Files.writeString(
+                project.resolve("running.yaml"), objects.replace("    namespace: demo\n", ""), StandardCharsets.UTF_16);
+        Files.writeString(project.resolve("topics.txt"), """
+                Topic: orders\tPartitionCount: 1\tReplicationFactor: 3\tConfigs: retention.ms=-1
+                \tTopic: orders\tPartition: 0\tLeader: 0\tReplicas: 0,1,2\tIsr: 0,1,2
+                """, StandardCharsets.UTF_16);
+
+        MavenRun run = MavenRun.of(
+                project,
+                "kafka-k8s:import",
+                FROM,
+                "-Dkafka-k8s.mirror",
+                "-Dkafka-k8s.namespace=shop",
+                "-Dkafka-k8s.topics=topics.txt");
+
+        assertThat(run.output()).contains("BUILD SUCCESS", "add .topics(KafkaNewTopics.all()) to the description");
+        assertThat(project.resolve("src/main/java/com/example/KafkaNewKafka.java"))
+                .content()
+                .contains("MirrorMaker.from(\"kafka.shop.svc");
+        assertThat(project.resolve("src/main/java/com/example/KafkaNewTopics.java"))
+                .content()
+                .contains(".config(\"retention.ms\", \"-1\")");
     }
 }

@@ -4,14 +4,18 @@ import io.github.kafkak8s.model.Brokers;
 import io.github.kafkak8s.model.KafkaCluster;
 import io.github.kafkak8s.model.KafkaVersion;
 import io.github.kafkak8s.model.Metrics;
+import io.github.kafkak8s.model.companion.MirrorMaker;
 import io.github.kafkak8s.model.placement.Placement;
 import io.github.kafkak8s.model.placement.Toleration;
+import io.github.kafkak8s.model.pod.Resources;
 import io.github.kafkak8s.model.provisioning.Topic;
 import io.github.kafkak8s.model.storage.Claim;
 import io.github.kafkak8s.model.storage.EmptyDir;
 import io.github.kafkak8s.model.storage.Storage;
+import io.github.kafkak8s.model.unit.Cpu;
 import io.github.kafkak8s.model.unit.Size;
 import io.github.kafkak8s.takeover.input.Field;
+import io.github.kafkak8s.takeover.input.Installations.Resource;
 import io.github.kafkak8s.takeover.input.Outcome;
 import io.github.kafkak8s.takeover.java.Expression;
 import java.time.Duration;
@@ -23,20 +27,27 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** A {@code Kafkacluster}, whose brokers need ZooKeeper. */
-record KafkaclusterResource(ResourceFields fields) {
-    Expression<KafkaCluster> describe(Field resource) {
-        Field spec = resource.at("spec");
+record KafkaclusterResource(Resource resource, ResourceFields fields, Findings findings) {
+    Expression<KafkaCluster> describe() {
+        Field spec = resource.object().at("spec");
         spec.at("image")
                 .became(
                         Outcome.OURS,
                         "the new pods use the official image of Apache Kafka 3.9, the last version that supports ZooKeeper");
         boolean metrics = spec.keep("jmxSidecar").text().equals("true");
-        String connect = spec.keep("zookeeperConnect").given().orElse("zookeeper:2181");
-        Expression<KafkaCluster> cluster = ResourceFields.named(resource, "")
-                .call(KafkaCluster::version, KafkaVersion.V3_9_1)
+        Field servers = spec.at("zookeeperConnect")
+                .became(Outcome.OURS, "the new cluster uses the same ZooKeeper, below a chroot of its own");
+        Expression<KafkaCluster> named = ResourceFields.named(resource);
+        // Without a chroot, its brokers would join the old cluster, whose ids they have.
+        String connect = servers.given().orElse("zookeeper:2181").replaceFirst("/.*", "") + "/"
+                + named.value().name();
+        Expression<MirrorMaker> mirror = NewCluster.forOldBrokers(Expression.of(
+                MirrorMaker::from, resource.name() + "." + resource.objects().namespace() + ".svc:9092"));
+        Expression<KafkaCluster> cluster = named.call(KafkaCluster::version, KafkaVersion.V3_9_1)
                 .with(KafkaCluster::coordination, ZooKeeperOptions.external(connect))
                 .with(KafkaCluster::brokers, brokers(spec));
-        return (metrics ? cluster.with(KafkaCluster::metrics, Expression.of(Metrics::javaAgent)) : cluster)
+        cluster = metrics ? cluster.with(KafkaCluster::metrics, Expression.of(Metrics::javaAgent)) : cluster;
+        return NewCluster.withMirror(cluster, Optional.of(mirror), findings)
                 .withAll(
                         KafkaCluster::topics,
                         spec.items("topics").stream()
@@ -47,19 +58,29 @@ record KafkaclusterResource(ResourceFields fields) {
     }
 
     private Expression<Brokers> brokers(Field spec) {
-        Expression<Brokers> brokers =
-                fields.resources(fields.brokers(spec.at("brokerCount"), "brokers"), spec.at("resources"), "brokers");
+        Expression<Brokers> counted = fields.brokers(spec.at("brokerCount"), "brokers");
+        Resources ours = counted.value().pods().resources();
+        Expression<Brokers> brokers = counted.with(
+                Brokers::resources,
+                Expression.of(
+                        Resources::of,
+                        fields.choices()
+                                .take(spec.at("resources", "cpu"), "brokers.resources.cpu", Cpu::of)
+                                .orElse(ours.cpu()),
+                        fields.choices()
+                                .take(spec.at("resources", "memory"), "brokers.resources.memory", Size::of)
+                                .orElse(ours.memory())));
         Optional<Duration> stays = fields.choices()
                 .take(
                         spec.at("minimumGracePeriod"),
                         "brokers.placement",
                         text -> Duration.ofSeconds(Integer.parseInt(text)));
         if (stays.isPresent()) {
-            Expression<Placement> placement = PodOptions.standardPlacement();
+            Expression<Placement> placement = PlacementOptions.standardPlacement();
             for (String taint : List.of("node.kubernetes.io/not-ready", "node.kubernetes.io/unreachable")) {
                 placement = placement.with(
                         Placement::tolerate,
-                        PodOptions.evictAfter(Expression.of(Toleration::exists, taint), stays.get()));
+                        PlacementOptions.evictAfter(Expression.of(Toleration::exists, taint), stays.get()));
             }
             brokers = brokers.with(Brokers::placement, placement);
         }

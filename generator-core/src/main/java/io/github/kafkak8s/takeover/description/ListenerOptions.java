@@ -1,6 +1,7 @@
 package io.github.kafkak8s.takeover.description;
 
 import io.github.kafkak8s.model.listener.Access;
+import io.github.kafkak8s.model.listener.Certificates;
 import io.github.kafkak8s.model.listener.Listener;
 import io.github.kafkak8s.takeover.input.Field;
 import io.github.kafkak8s.takeover.input.KafkaListeners;
@@ -13,44 +14,39 @@ import io.github.kafkak8s.takeover.java.Expression;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
  * Where clients connect: the same ports, names of Services and logins as before, or a finding.
  *
+ * @param cluster its name
  * @param brokers whose settings say how clients connect, also to those of pools
  * @param outside the Services of all brokers
  */
-record ListenerOptions(KafkaSet brokers, OutsideServices outside, NodeFiles files, Findings findings) {
-    private static final String WITHOUT_TLS = "PLAINTEXT";
-    private static final String WITH_LOGIN = "SASL_PLAINTEXT";
-
-    /** How charts call the listener for clients of other networks. */
-    private static final Pattern OUTSIDE = Pattern.compile("(?i)(external|outside|public).*");
-
+record ListenerOptions(
+        String cluster,
+        KafkaSet brokers,
+        OutsideServices outside,
+        NodeFiles files,
+        InheritedOptions inherited,
+        Findings findings) {
     /** The listeners of clients. */
     List<Expression<Listener>> ofClients() {
         KafkaListeners listeners = brokers.listeners();
-        Map<String, Integer> ports = listeners.ports();
-        String between = listeners.betweenBrokers();
         List<Expression<Listener>> clients = new ArrayList<>();
-        ports.forEach((name, port) -> {
-            if (isForClients(name, listeners)) {
-                listener(name, port)
-                        .flatMap(listener -> isOutside(name, port)
-                                ? outside(name, listener)
-                                : Optional.of(listener.call(Listener::anyPeer)))
-                        .ifPresent(clients::add);
-            }
-        });
+        for (String name : listeners.ofClients()) {
+            OldListener old = OldListener.of(brokers, outside, name);
+            listener(old)
+                    .flatMap(listener ->
+                            old.isOutside() ? outside(name, listener) : Optional.of(listener.call(Listener::anyPeer)))
+                    .ifPresent(clients::add);
+        }
         listeners.withComputedPort().forEach(this::computed);
         if (clients.isEmpty()) {
             // Clients inside of Kubernetes have no other.
-            listener(between, ports.getOrDefault(between, 9092)).ifPresent(clients::add);
+            listener(OldListener.of(brokers, outside, listeners.betweenBrokers()))
+                    .ifPresent(clients::add);
         }
         return clients;
     }
@@ -76,34 +72,6 @@ record ListenerOptions(KafkaSet brokers, OutsideServices outside, NodeFiles file
                                         + "). Describe the listener yourself, with a single port and Access.nodePorts(…); see docs/listeners.md."));
     }
 
-    /** Clients use the listener between brokers, too, if there is no other, or if a Service leads them there. */
-    private boolean isForClients(String name, KafkaListeners listeners) {
-        Map<String, Integer> ports = listeners.ports();
-        int port = ports.get(name);
-        ports.keySet().removeAll(listeners.ofControllers());
-        return ports.containsKey(name)
-                && (!name.equals(listeners.betweenBrokers())
-                        || ports.size() == 1
-                        || starting()
-                                .flatMap(service -> service.items("spec", "ports").stream())
-                                .anyMatch(one -> brokers.target(one) == port));
-    }
-
-    /** The Services with which clients start, because they lead to any broker. */
-    private Stream<Field> starting() {
-        return services()
-                .filter(service -> !service.text("spec", "type").equals("ExternalName")
-                        && !service.text("spec", "clusterIP").equals("None")
-                        && OutsideServices.pod(service).isEmpty());
-    }
-
-    private boolean isOutside(String name, int port) {
-        return outside.leadingTo(port)
-                        .anyMatch(service -> OutsideServices.pod(service).isPresent())
-                || OUTSIDE.matcher(name).matches()
-                || brokers.listeners().isAdvertisedOutside(name);
-    }
-
     /** Brokers advertise the same addresses as before, if Services that stay lead from there to each pod. */
     private Optional<Expression<Listener>> outside(String name, Expression<Listener> listener) {
         int port = listener.value().port();
@@ -115,9 +83,13 @@ record ListenerOptions(KafkaSet brokers, OutsideServices outside, NodeFiles file
         if (staying && addresses.stream().allMatch(Optional::isPresent)) {
             outside.leadingTo(port).forEach(service -> service.became(Outcome.KEPT, "only its selector changes"));
             String[] each = addresses.stream().flatMap(Optional::stream).toArray(String[]::new);
-            return Optional.of(listener.with(Listener::access, Expression.of(Access::addresses, each))
-                    .because("As before, traffic is unencrypted: eavesdroppers can read records and passwords.")
-                    .call(Listener::acceptOpen));
+            Expression<Listener> reached = listener.with(Listener::access, Expression.of(Access::addresses, each));
+            return Optional.of(
+                    listener.value().isEncrypted()
+                            ? reached
+                            : reached.because(
+                                            "As before, traffic is unencrypted: eavesdroppers can read records and passwords.")
+                                    .call(Listener::acceptOpen));
         }
         findings.add(
                 "listener:" + name,
@@ -133,22 +105,46 @@ record ListenerOptions(KafkaSet brokers, OutsideServices outside, NodeFiles file
         return Optional.empty();
     }
 
-    private Optional<Expression<Listener>> listener(String name, int port) {
-        String letters = name.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]|^[^a-z]+", "");
-        // The longest name of a port. Clients do not see it.
-        String lower = letters.substring(0, Math.min(letters.length(), 15));
-        return switch (brokers.listeners().protocol(name)) {
-            case WITHOUT_TLS -> Optional.of(Expression.of(Listener::plaintext, lower, port));
-            case WITH_LOGIN -> Optional.of(Expression.of(Listener::inherited, lower, port));
-            default -> {
-                findings.add(
-                        "listener:" + name,
-                        brokers.settings().getOrDefault("listener.security.protocol.map", brokers.container()),
-                        "the listener " + name + " uses TLS, and import cannot choose certificates for you."
-                                + " Describe the listener yourself, with Listener.scram or Listener.mutualTls; see docs/listeners.md.");
-                yield Optional.empty();
-            }
-        };
+    private Optional<Expression<Listener>> listener(OldListener old) {
+        PasswordOptions passwords = new PasswordOptions(brokers, inherited.entries(), findings);
+        passwords.check(old);
+        String name = old.describedName();
+        if (old.hasPasswords()) {
+            Expression<Listener> listener = old.tls()
+                    ? withCertificates(PasswordOptions.scram(old, old.port()))
+                    : Expression.of(Listener::inherited, name, old.port());
+            return Optional.of(inherited.hasUsersOf(old.name()) ? listener : passwords.withPlainUsers(listener, old));
+        }
+        if (!old.mechanisms().isEmpty()) {
+            return Optional.empty();
+        }
+        if (brokers.listeners().protocol(old.name()).equals("PLAINTEXT")) {
+            return Optional.of(Expression.of(Listener::plaintext, name, old.port()));
+        }
+        // At a listener with its own CA, user names get a prefix, which the old ACLs lack.
+        if (old.asksForCertificate() && !brokers.hasAuthorizer()) {
+            return Optional.of(withCertificates(Expression.of(Listener::mutualTls, name, old.port())));
+        }
+        findings.add(
+                "listener:" + old.name(),
+                old.field(),
+                "the listener " + old.name()
+                        + (old.asksForCertificate()
+                                ? " uses client certificates with ACLs, whose user names would change."
+                                : old.tls()
+                                        ? " uses TLS without a login, which kafka-k8s does not offer."
+                                        : " has a protocol that the input does not show.")
+                        + " Describe the listener yourself, with Listener.scram or Listener.mutualTls; see docs/listeners.md.");
+        return Optional.empty();
+    }
+
+    private Expression<Listener> withCertificates(Expression<Listener> listener) {
+        return listener.because("Put the old brokers' certificate into this Secret, so that clients keep trusting it.")
+                .with(
+                        Listener::certificates,
+                        Expression.of(
+                                Certificates::secret,
+                                cluster + "-" + listener.value().name() + "-certificate"));
     }
 
     /** The name of the Service with which clients start: it must still be there. */
@@ -162,7 +158,8 @@ record ListenerOptions(KafkaSet brokers, OutsideServices outside, NodeFiles file
                 .map(Listener::port)
                 .toList();
         Optional<String> bootstrap = Optional.empty();
-        for (Field service : starting()
+        for (Field service : brokers.listeners()
+                .bootstrapServices()
                 .sorted(Comparator.comparing(service -> service.path().length()))
                 .toList()) {
             List<Field> ports = service.items("spec", "ports").stream()

@@ -2,12 +2,10 @@ package io.github.kafkak8s.takeover.description;
 
 import io.github.kafkak8s.model.Brokers;
 import io.github.kafkak8s.model.KafkaCluster;
-import io.github.kafkak8s.model.PodGroup;
-import io.github.kafkak8s.model.pod.Resources;
 import io.github.kafkak8s.model.provisioning.Topic;
-import io.github.kafkak8s.model.unit.Cpu;
-import io.github.kafkak8s.model.unit.Size;
 import io.github.kafkak8s.takeover.input.Field;
+import io.github.kafkak8s.takeover.input.Installations.Resource;
+import io.github.kafkak8s.takeover.input.Outcome;
 import io.github.kafkak8s.takeover.java.Expression;
 import java.util.Map;
 import java.util.Optional;
@@ -16,31 +14,16 @@ import java.util.TreeMap;
 
 /** What the custom resources of all operators say in the same way. */
 record ResourceFields(Choices choices) {
-    static Expression<KafkaCluster> named(Field resource, String suffix) {
-        resource.keep("apiVersion");
-        Field metadata = resource.at("metadata");
-        return Expression.of(KafkaCluster::named, metadata.keep("name").text() + suffix)
-                .call(
-                        KafkaCluster::namespace,
-                        metadata.keep("namespace").given().orElse("default"));
+    static Expression<KafkaCluster> named(Resource resource) {
+        resource.object().keep("apiVersion");
+        resource.object().keep("metadata", "namespace");
+        resource.object().at("metadata", "name").became(Outcome.OURS, "the new cluster needs a name of its own");
+        return NewCluster.named(resource.name(), resource.objects().namespace());
     }
 
     void setting(Map<String, String> settings, Field field, String key) {
         SettingOptions.setting(choices, field, "brokers", key, field.text())
                 .ifPresent(value -> settings.put(key, value));
-    }
-
-    <G extends PodGroup<G>> Expression<G> resources(Expression<G> group, Field resources, String path) {
-        Field requests = resources.at("requests").isPresent() ? resources.at("requests") : resources;
-        Resources ours = group.value().pods().resources();
-        return group.with(
-                PodGroup::resources,
-                Expression.of(
-                        Resources::of,
-                        choices.take(requests.at("cpu"), path + ".resources.cpu", Cpu::of)
-                                .orElse(ours.cpu()),
-                        choices.take(requests.at("memory"), path + ".resources.memory", Size::of)
-                                .orElse(ours.memory())));
     }
 
     Expression<Brokers> brokers(Field count, String path) {

@@ -7,10 +7,11 @@ import io.github.kafkak8s.model.KafkaVersion;
 import io.github.kafkak8s.model.listener.Inherited;
 import io.github.kafkak8s.model.listener.Listener;
 import io.github.kafkak8s.model.listener.Security;
-import io.github.kafkak8s.model.listener.SecurityProtocol;
 import io.github.kafkak8s.model.network.Networking;
 import io.github.kafkak8s.takeover.input.ClusterDomain;
 import io.github.kafkak8s.takeover.input.ImportException;
+import io.github.kafkak8s.takeover.input.Installations.Workloads;
+import io.github.kafkak8s.takeover.input.JaasEntries;
 import io.github.kafkak8s.takeover.input.KafkaSet;
 import io.github.kafkak8s.takeover.input.NodeFiles;
 import io.github.kafkak8s.takeover.input.OutsideServices;
@@ -24,14 +25,24 @@ import java.util.stream.IntStream;
 
 /** The description of a running installation: what its data and its clients need is the same, or it is an error. */
 public final class RunningBrokers {
+    private static final int HIGHEST_CHOSEN_ID = 1000;
+
+    private final Workloads running;
     private final List<KafkaSet> sets;
     private final NodeFiles files;
+    private final JaasEntries entries;
     private final Choices choices = new Choices();
 
-    /** @param sets of one installation */
-    public RunningBrokers(List<KafkaSet> sets, NodeFiles files) {
-        this.sets = sets;
+    /**
+     * For an installation without {@link Obstacles}.
+     *
+     * @param entries receives those that the description needs
+     */
+    public RunningBrokers(Workloads running, NodeFiles files, JaasEntries entries) {
+        this.running = running;
+        this.sets = running.sets();
         this.files = files;
+        this.entries = entries;
     }
 
     /**
@@ -46,27 +57,15 @@ public final class RunningBrokers {
 
     private Expression<KafkaCluster> cluster(Findings findings) {
         // Controllers that are brokers, too, are the brokers of the description; others make a pool.
-        List<KafkaSet> brokers = sets.stream()
-                .filter(KafkaSet::isBroker)
-                .sorted((one, other) -> Boolean.compare(other.isController(), one.isController()))
-                .toList();
+        List<KafkaSet> brokers = running.brokers();
         Optional<KafkaSet> controllers =
                 sets.stream().filter(set -> !set.isBroker()).findFirst();
-        if (brokers.isEmpty()) {
-            throw new ImportException(
-                    "The input contains controllers but no brokers. Export the StatefulSets of both.");
-        }
         KafkaSet first = brokers.get(0);
-        if (!first.isWithZooKeeper() && sets.stream().noneMatch(KafkaSet::isController)) {
-            // They would become controllers themselves, without the metadata of any topic.
-            throw new ImportException(
-                    "The input contains brokers but no controllers. Export the StatefulSets of both.");
-        }
         KafkaVersion version = Versions.of(first);
-        Expression<KafkaCluster> cluster = Expression.of(KafkaCluster::named, first.instance())
+        Expression<KafkaCluster> cluster = Expression.of(KafkaCluster::named, running.name())
                 .call(KafkaCluster::namespace, first.namespace())
                 .call(KafkaCluster::version, version);
-        Expression<Brokers> ofFirst = brokers(first, "brokers", findings);
+        Expression<Brokers> ofFirst = brokers(first, "brokers");
         SettingOptions options = new SettingOptions(version, choices, findings);
         SortedMap<String, String> settings = options.ofBrokers(first);
         first.object().keep("metadata", "namespace");
@@ -81,21 +80,18 @@ public final class RunningBrokers {
         }
         cluster = cluster.with(KafkaCluster::brokers, SettingOptions.write(settings, ofFirst));
         for (KafkaSet more : brokers.subList(1, brokers.size())) {
-            String prefix = first.instance() + "-";
+            String prefix = running.name() + "-";
             String pool = more.name().startsWith(prefix) ? more.name().substring(prefix.length()) : more.name();
             String path = "brokerPools[" + pool + "]";
-            Expression<Brokers> ofPool = brokers(more, path, findings);
+            Expression<Brokers> ofPool = brokers(more, path);
             cluster = cluster.with(
                     KafkaCluster::brokerPool, pool, SettingOptions.write(options.of(more, path, settings), ofPool));
         }
-        String[] secrets = first.pod().items("imagePullSecrets").stream()
-                .flatMap(secret -> choices.take(secret.at("name"), "imagePullSecrets").stream())
-                .toArray(String[]::new);
-        ListenerOptions listeners = new ListenerOptions(first, new OutsideServices(brokers), files, findings);
+        InheritedOptions connections = new InheritedOptions(running, entries);
+        ListenerOptions listeners =
+                new ListenerOptions(running.name(), first, new OutsideServices(brokers), files, connections, findings);
         List<Expression<Listener>> clients = listeners.ofClients();
-        boolean clientsLogIn =
-                clients.stream().anyMatch(listener -> listener.value().protocol() == SecurityProtocol.SASL_PLAINTEXT);
-        Expression<Inherited> inherited = new InheritedOptions(first, findings).of(clientsLogIn);
+        Expression<Inherited> inherited = connections.of();
         Optional<String> bootstrap = listeners.bootstrap(clients);
         return cluster.change(
                         KafkaCluster::networking,
@@ -104,7 +100,7 @@ public final class RunningBrokers {
                         networking -> networking
                                 .callIfPresent(Networking::clusterDomain, ClusterDomain.of(first))
                                 .callIfPresent(Networking::bootstrapService, bootstrap))
-                .call(KafkaCluster::imagePullSecrets, secrets)
+                .call(KafkaCluster::imagePullSecrets, new PodOptions(first, "brokers", choices).pullSecrets())
                 .because(
                         "Temporary: lets old and new pods connect to each other. To move to TLS, see docs/takeover.md.")
                 .change(
@@ -128,18 +124,18 @@ public final class RunningBrokers {
         return ids.get(0);
     }
 
-    private Expression<Brokers> brokers(KafkaSet set, String path, Findings findings) {
+    private Expression<Brokers> brokers(KafkaSet set, String path) {
         Expression<Brokers> brokers = new PodOptions(set, path, choices).of(Expression.of(Brokers::of, set.replicas()));
         List<Integer> ids = ids(set);
-        brokers = isInRow(ids)
+        // With ZooKeeper, Kafka generates ids from 1001 on. Counting from there is not allowed, but naming them is.
+        boolean areGenerated = set.isWithZooKeeper() && ids.stream().anyMatch(id -> id > HIGHEST_CHOSEN_ID);
+        brokers = isInRow(ids) && !areGenerated
                 ? brokers.call(Brokers::firstNodeId, ids.get(0))
                 : brokers.call(Brokers::nodeIds, ids.toArray(Integer[]::new));
-        List<Place> places = StorageOptions.places(set, findings);
-        return places.isEmpty()
-                ? brokers
-                : brokers.callIfPresent(Brokers::mountPath, mountPath(places, path))
-                        .call(Brokers::logFolder, places.get(0).folder())
-                        .with(Brokers::storage, StorageOptions.of(set, places));
+        List<Place> places = Place.of(set);
+        return brokers.callIfPresent(Brokers::mountPath, mountPath(places, path))
+                .call(Brokers::logFolder, places.get(0).folder())
+                .with(Brokers::storage, StorageOptions.of(set, places));
     }
 
     private Expression<KRaft.Dedicated> controllers(KafkaSet set, boolean dynamic, Findings findings) {
@@ -148,17 +144,15 @@ public final class RunningBrokers {
         List<Integer> ids = ids(set);
         if (!isInRow(ids)) {
             findings.error("The controllers have the node IDs " + ids
-                    + ", but kafka-k8s supports only consecutive IDs for dedicated controllers.");
+                    + ", but kafka-k8s supports only consecutive IDs for dedicated controllers. " + Obstacles.WAY_OUT);
         }
         controllers = controllers.call(KRaft.Dedicated::firstNodeId, ids.get(0));
         controllers = dynamic ? controllers.call(KRaft.Dedicated::dynamicQuorum) : controllers;
-        List<Place> places = StorageOptions.places(set, findings);
-        return places.isEmpty()
-                ? controllers
-                : controllers
-                        .callIfPresent(KRaft.Dedicated::mountPath, mountPath(places, "coordination"))
-                        .call(KRaft.Dedicated::logFolder, places.get(0).folder())
-                        .with(KRaft.Dedicated::storage, StorageOptions.of(set, places));
+        List<Place> places = Place.of(set);
+        return controllers
+                .callIfPresent(KRaft.Dedicated::mountPath, mountPath(places, "coordination"))
+                .call(KRaft.Dedicated::logFolder, places.get(0).folder())
+                .with(KRaft.Dedicated::storage, StorageOptions.of(set, places));
     }
 
     /** Not needed by Kafka, which finds its records below any path; people may know it. */

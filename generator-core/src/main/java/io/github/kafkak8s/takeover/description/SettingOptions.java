@@ -11,6 +11,7 @@ import io.github.kafkak8s.takeover.input.KafkaSet;
 import io.github.kafkak8s.takeover.input.KafkaSettings;
 import io.github.kafkak8s.takeover.input.Outcome;
 import io.github.kafkak8s.takeover.java.Expression;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -29,6 +30,10 @@ record SettingOptions(KafkaVersion version, Choices choices, Findings findings) 
                     + "|(node|broker)\\.id|broker\\.id\\.generation\\.enable|(metadata\\.)?log\\.dirs?|logs\\.dir|zookeeper\\.connect|sasl\\..*|ssl\\..*"
                     + "|zookeeper\\.connection\\.timeout\\.ms|confluent\\..*");
 
+    /** What ties brokers to older brokers or to ZooKeeper. */
+    static final Pattern OF_OLD_CLUSTER = Pattern.compile(
+            "inter\\.broker\\.protocol\\.version|log\\.message\\.format\\.version|zookeeper\\..*|reserved\\.broker\\.max\\.id");
+
     /** For topics that are made from now on; others have their replicas already. */
     private static final Pattern REPLICATION = Pattern.compile(
             "default\\.replication\\.factor|(offsets\\.topic|transaction\\.state\\.log)\\.(replication\\.factor|min\\.isr)");
@@ -45,6 +50,11 @@ record SettingOptions(KafkaVersion version, Choices choices, Findings findings) 
     private static final Pattern PRECIOUS = Pattern.compile(
             "log\\.(retention|cleanup|local\\.retention|cleaner\\.enable).*|authorizer\\..*|super\\.users|allow\\.everyone.*"
                     + "|message\\.max\\.bytes|remote\\.log.*");
+
+    /** Each key with those that Kafka prefers to it. */
+    private static final Map<String, List<String>> OVERRIDDEN = Map.of(
+            "log.retention.hours", List.of("log.retention.minutes", "log.retention.ms"),
+            "log.retention.minutes", List.of("log.retention.ms"));
 
     /** Comments for people, by key or by key and value. */
     private static final Map<String, String> REASONS = Map.of(
@@ -70,6 +80,17 @@ record SettingOptions(KafkaVersion version, Choices choices, Findings findings) 
         return settings;
     }
 
+    /** Those of a new cluster, which shares neither metadata nor older brokers with the old one. */
+    SortedMap<String, String> ofNewCluster(KafkaSet set) {
+        SortedMap<String, Field> kept = new TreeMap<>(set.settings());
+        set.settings().forEach((key, field) -> {
+            if (OF_OLD_CLUSTER.matcher(key).matches()) {
+                kept.remove(key).became(Outcome.OURS, "the new cluster has its own value");
+            }
+        });
+        return of(new KafkaSet(set.objects(), set.object(), set.container(), kept), "brokers", Map.of());
+    }
+
     /** @param inherited those of all brokers, which a pool need not repeat */
     SortedMap<String, String> of(KafkaSet set, String path, Map<String, String> inherited) {
         SettingSources.check(set, findings);
@@ -81,7 +102,7 @@ record SettingOptions(KafkaVersion version, Choices choices, Findings findings) 
             if (DERIVED.matcher(key).matches()) {
                 field.otherwise(Outcome.OURS, "derived from the description");
             } else if (REPLICATION.matcher(key).matches()) {
-                field.became(Outcome.OURS, "existing topics keep their replication factor");
+                field.became(Outcome.OURS, "new topics get three replicas if there are enough brokers");
             } else if (value.isEmpty() && field.at("valueFrom").isPresent()) {
                 findings.add(
                         "setting:" + key,
@@ -98,6 +119,10 @@ record SettingOptions(KafkaVersion version, Choices choices, Findings findings) 
                         field,
                         "the new image does not contain this class. Use a custom image that contains it, and add"
                                 + " its settings with plugin(key, value).");
+            } else if (OVERRIDDEN.getOrDefault(key, List.of()).stream()
+                    .anyMatch(finer -> set.setting(finer).isPresent())) {
+                field.became(
+                        Outcome.OURS, "it had no effect, because a retention setting in a smaller unit overrides it");
             } else if (isDefault(key, value)) {
                 field.became(Outcome.KEPT, "same as Kafka's default");
             } else if (value.equals(inherited.get(key))) {

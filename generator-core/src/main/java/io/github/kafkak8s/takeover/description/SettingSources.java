@@ -1,6 +1,7 @@
 package io.github.kafkak8s.takeover.description;
 
 import io.github.kafkak8s.takeover.input.Field;
+import io.github.kafkak8s.takeover.input.HiddenSettings;
 import io.github.kafkak8s.takeover.input.KafkaSet;
 import io.github.kafkak8s.takeover.input.KafkaSettings;
 import io.github.kafkak8s.takeover.input.Outcome;
@@ -46,6 +47,8 @@ final class SettingSources {
                         Outcome.LEFT,
                         "these environment variables are not Kafka settings."
                                 + " If you still need them, use envFromSecret(…) or env(…)");
+            } else if (HiddenSettings.copy(set, secret).isPresent()) {
+                source.became(Outcome.OURS, "import read the settings from the copy of this Secret in the input");
             } else if (!secret.isEmpty()) {
                 findings.add(
                         "variables:" + secret,

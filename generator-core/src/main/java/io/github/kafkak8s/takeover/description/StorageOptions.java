@@ -12,53 +12,12 @@ import io.github.kafkak8s.takeover.input.Place;
 import io.github.kafkak8s.takeover.java.Expression;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
-/** The claims with the records: new pods use the same ones, or it is an error. */
+/** The claims with the records: the same ones for new pods, and as large ones for a new cluster. */
 final class StorageOptions {
     private StorageOptions() {}
-
-    /** Where the records are; empty if they are on no claim, and somebody accepts to lose them. */
-    static List<Place> places(KafkaSet set, Findings findings) {
-        List<Place> places = Place.of(set);
-        Field claims = set.object().at("spec", "volumeClaimTemplates");
-        String first = set.logDirs().get(0);
-        String metadata = set.setting("metadata.log.dir").orElse(first);
-        if (!metadata.equals(first)) {
-            findings.error(set.name() + " keeps the metadata log in " + metadata
-                    + ", a separate directory that kafka-k8s cannot take over."
-                    + " Without this log, your topics would be out of reach."
-                    + " Copy the records to a new cluster instead; see docs/takeover.md.");
-        }
-        if (places.stream().anyMatch(place -> place.mount().at("subPathExpr").isPresent())) {
-            findings.error(
-                    set.name()
-                            + " stores its records in a different folder for each pod (subPathExpr), which kafka-k8s does not support.");
-        }
-        List<Place> without =
-                places.stream().filter(place -> place.claim().isEmpty()).toList();
-        if (!without.isEmpty() && without.size() < places.size()) {
-            findings.error(
-                    set.name() + " has only some of its log directories on volume claims: "
-                            + String.join(", ", set.logDirs())
-                            + ". First move all replicas to the directories on claims, using kafka-reassign-partitions with log_dirs.");
-        }
-        if (!without.isEmpty()) {
-            findings.add(
-                    "records:" + set.name(),
-                    claims.isPresent() ? claims : set.container().at("volumeMounts"),
-                    "the records in " + String.join(", ", set.logDirs())
-                            + " are " + without.get(0).instead()
-                            + ". Copy the records to a new cluster instead; see docs/takeover.md.");
-            return List.of();
-        }
-        if (places.stream().map(Place::folder).distinct().count() > 1) {
-            findings.error(set.name() + " stores its records in folders with different names: "
-                    + String.join(", ", set.logDirs())
-                    + ". All volumes must use the same logFolder. First move all replicas to one of these folders,"
-                    + " using kafka-reassign-partitions with log_dirs.");
-        }
-        return places;
-    }
 
     /** The claims of these places, which have the names that they have now. */
     static Expression<? extends Storage> of(KafkaSet set, List<Place> places) {
@@ -73,14 +32,38 @@ final class StorageOptions {
             }
             template.keep("metadata", "name");
             template.otherwise(Outcome.OURS, "existing claims stay unchanged");
-            Expression<Claim> claim = Expression.of(Storage::claim, size(set, template, name))
-                    .callIfPresent(
-                            Claim::storageClass,
-                            template.keep("spec", "storageClassName").given());
+            Expression<Claim> claim = claim(set, template);
             String ours = claims.isEmpty() ? "data" : "data-" + claims.size();
             claims.add(name.equals(ours) ? claim : claim.call(Claim::named, name));
         }
         return all(claims);
+    }
+
+    /** Claims like the old ones, even if the records missed them. Empty if the pods have none, or the input lacks their size. */
+    static Optional<Expression<? extends Storage>> like(KafkaSet set) {
+        List<Field> used = Place.of(set).stream()
+                .flatMap(place -> place.claim().stream())
+                .distinct()
+                .toList();
+        Stream<Field> any = Stream.concat(
+                set.object().items("spec", "volumeClaimTemplates").stream(),
+                set.pod().items("volumes").stream().map(volume -> volume.at("persistentVolumeClaim")));
+        List<Expression<? extends Volume>> claims = (used.isEmpty()
+                        ? any.filter(Field::isPresent).limit(1)
+                        : used.stream())
+                .flatMap(claim -> claim.at("claimName").isPresent()
+                        ? set.objects().find("PersistentVolumeClaim", claim.text("claimName")).stream()
+                        : Stream.of(claim))
+                .<Expression<? extends Volume>>map(claim -> claim(set, claim))
+                .toList();
+        return claims.isEmpty() ? Optional.empty() : Optional.of(all(claims));
+    }
+
+    private static Expression<Claim> claim(KafkaSet set, Field template) {
+        return Expression.of(Storage::claim, size(set, template, template.name()))
+                .callIfPresent(
+                        Claim::storageClass,
+                        template.keep("spec", "storageClassName").given());
     }
 
     static Expression<? extends Storage> all(List<Expression<? extends Volume>> volumes) {

@@ -1,67 +1,89 @@
 package io.github.kafkak8s.takeover.description;
 
-import io.github.kafkak8s.layout.RenderedKeys;
 import io.github.kafkak8s.model.Brokers;
 import io.github.kafkak8s.model.KRaft;
 import io.github.kafkak8s.model.KafkaCluster;
-import io.github.kafkak8s.model.listener.Listener;
+import io.github.kafkak8s.model.PodGroup;
 import io.github.kafkak8s.model.provisioning.Topic;
 import io.github.kafkak8s.model.storage.Claim;
 import io.github.kafkak8s.model.storage.Storage;
 import io.github.kafkak8s.model.storage.Volume;
 import io.github.kafkak8s.model.unit.Size;
 import io.github.kafkak8s.takeover.input.Field;
-import io.github.kafkak8s.takeover.input.KubernetesObjects;
+import io.github.kafkak8s.takeover.input.ImportException;
+import io.github.kafkak8s.takeover.input.Installations;
+import io.github.kafkak8s.takeover.input.Installations.Resource;
 import io.github.kafkak8s.takeover.input.Outcome;
 import io.github.kafkak8s.takeover.java.Expression;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A {@code Kafka} of Strimzi, with its pools and topics. */
-record StrimziResources(KubernetesObjects objects, ResourceFields fields, Findings findings) {
-    private static final String DECISION =
-            "import does not convert listeners with TLS, authentication or access from outside Kubernetes."
-                    + " Describe this listener yourself; see docs/listeners.md.";
-
-    private static final Set<String> OF_OLDER = Set.of(RenderedKeys.PROTOCOL_VERSION, "log.message.format.version");
-
-    Expression<KafkaCluster> describe(Field resource) {
-        Field kafka = resource.at("spec", "kafka");
-        String name = resource.name();
-        Expression<KafkaCluster> cluster =
-                ResourceFields.named(resource, "-new").call(KafkaCluster::version, Versions.of(kafka.at("version")));
+record StrimziResources(Resource resource, ResourceFields fields, Findings findings) {
+    Expression<KafkaCluster> describe() {
         Map<Boolean, List<Field>> pools =
-                ofCluster("KafkaNodePool", name).collect(Collectors.partitioningBy(StrimziResources::isOfControllers));
+                pools().stream().collect(Collectors.partitioningBy(StrimziResources::isOfControllers));
         List<Field> ofBrokers = pools.get(false);
-        for (Field pool : pools.get(true)) {
-            cluster = cluster.with(
-                    KafkaCluster::coordination, controllers(pool.at("spec"), 100 * Math.max(1, ofBrokers.size())));
-        }
         // Before there were pools, the cluster had their fields.
-        Field first = ofBrokers.isEmpty() ? kafka : ofBrokers.get(0).at("spec");
-        cluster = cluster.with(
-                KafkaCluster::brokers,
-                SettingOptions.write(settings(kafka.at("config")), brokers(first, "brokers", 0)));
+        Expression<Brokers> first =
+                brokers(ofBrokers.isEmpty() ? kafka() : ofBrokers.get(0).at("spec"), "brokers", 0);
+        Expression<KafkaCluster> cluster =
+                ResourceFields.named(resource).call(KafkaCluster::version, Versions.of(kafka().at("version")));
+        cluster = pools.get(true).isEmpty()
+                ? NewCluster.withQuorum(cluster, first.value().count())
+                : cluster.with(
+                        KafkaCluster::coordination, controllers(pools.get(true), 100 * Math.max(1, ofBrokers.size())));
+        cluster = cluster.because(
+                        kafka().at("rack").isPresent()
+                                ? "The old brokers have racks. To keep them, add rack(…); see docs/scheduling.md."
+                                : "")
+                .with(KafkaCluster::brokers, SettingOptions.write(settings(kafka().at("config")), first));
         for (int i = 1; i < ofBrokers.size(); i++) {
             Field pool = ofBrokers.get(i);
             String own = pool.keep("metadata", "name").text();
             Expression<Brokers> brokers = brokers(pool.at("spec"), "brokerPools[" + own + "]", 100 * i);
             cluster = cluster.with(KafkaCluster::brokerPool, own, brokers);
         }
-        return cluster.withAll(KafkaCluster::listeners, listeners(kafka.at("listeners")), Listener[]::new)
+        // Each way has a price that only its user can weigh: a newer Kubernetes, or an image with a ClusterRole.
+        kafka().at("rack")
+                .became(
+                        Outcome.LEFT,
+                        "to spread replicas across zones, add rack(Rack.ofZone(…)) before you apply the description; see docs/scheduling.md");
+        return new StrimziListeners(resource, findings)
+                .addTo(cluster)
                 .withAll(
                         KafkaCluster::topics,
-                        ofCluster("KafkaTopic", name)
-                                .map(StrimziResources::topic)
-                                .toList(),
+                        ofCluster("KafkaTopic").map(StrimziResources::topic).toList(),
                         Topic[]::new);
+    }
+
+    private Field kafka() {
+        return resource.object().at("spec", "kafka");
+    }
+
+    /** Without its pools, nobody knows the size of a cluster. */
+    private List<Field> pools() {
+        List<Field> pools = ofCluster("KafkaNodePool").toList();
+        List<String> missing = resource.object().items("status", "kafkaNodePools").stream()
+                .map(Field::name)
+                .filter(name -> pools.stream().noneMatch(pool -> pool.name().equals(name)))
+                .toList();
+        boolean usesPools = !pools.isEmpty()
+                || !kafka().at("replicas").isPresent()
+                || resource.object()
+                        .text("metadata", "annotations", "strimzi.io/node-pools")
+                        .equals("enabled");
+        if (!missing.isEmpty() || (usesPools && pools.stream().allMatch(StrimziResources::isOfControllers))) {
+            throw new ImportException(resource.object() + ": the input lacks the KafkaNodePool "
+                    + (missing.isEmpty() ? "of its brokers" : String.join(", ", missing))
+                    + ". Use the output of this command:\n\n"
+                    + Installations.strimziExport(resource.objects().namespace()));
+        }
+        return pools;
     }
 
     private static boolean isOfControllers(Field pool) {
@@ -71,17 +93,35 @@ record StrimziResources(KubernetesObjects objects, ResourceFields fields, Findin
                 .equals(List.of("controller"));
     }
 
-    private Expression<KRaft.Dedicated> controllers(Field pool, int firstNodeId) {
-        int size = ResourceFields.number(pool.at("replicas")).orElse(3);
-        return fields.resources(Expression.of(KRaft::dedicated, size), pool.at("resources"), "coordination")
+    /** One pool for each zone makes one quorum here. */
+    private Expression<KRaft.Dedicated> controllers(List<Field> pools, int firstNodeId) {
+        int all = pools.stream()
+                .mapToInt(pool ->
+                        ResourceFields.number(pool.at("spec", "replicas")).orElse(3))
+                .sum();
+        Field pool = pools.get(0).at("spec");
+        Expression<KRaft.Dedicated> controllers = Expression.of(KRaft::dedicated, all % 2 == 0 ? all + 1 : all);
+        return pods(controllers, pool, "coordination")
                 .call(KRaft.Dedicated::firstNodeId, firstNodeId)
                 .with(KRaft.Dedicated::storage, storage(pool.at("storage"), "coordination.storage"));
     }
 
     private Expression<Brokers> brokers(Field pool, String path, int firstNodeId) {
-        return fields.resources(fields.brokers(pool.at("replicas"), path), pool.at("resources"), path)
+        return pods(fields.brokers(pool.at("replicas"), path), pool, path)
                 .call(Brokers::firstNodeId, firstNodeId)
                 .with(Brokers::storage, storage(pool.at("storage"), path + ".storage"));
+    }
+
+    private <G extends PodGroup<G>> Expression<G> pods(Expression<G> group, Field pool, String path) {
+        Field heap = ofPool(pool, "jvmOptions").at("-Xmx");
+        Expression<G> sized = new ResourceOptions(ofPool(pool, "resources"), path, fields.choices())
+                .of(group, heap, "-Xmx" + heap.text());
+        return new PlacementOptions(ofPool(pool, "template").at("pod"), path, fields.choices()).of(sized);
+    }
+
+    /** A pool that lacks one of these sections has that of the cluster. */
+    private Field ofPool(Field pool, String key) {
+        return pool.at(key).isPresent() ? pool.at(key) : kafka().at(key);
     }
 
     private static Expression<Topic> topic(Field topic) {
@@ -90,46 +130,15 @@ record StrimziResources(KubernetesObjects objects, ResourceFields fields, Findin
                 topic.at("spec"), name.isPresent() ? name : topic.at("metadata", "name"), topic.at("spec", "replicas"));
     }
 
-    private Stream<Field> ofCluster(String kind, String cluster) {
-        return objects.ofKind(kind)
-                .filter(object ->
-                        object.text("metadata", "labels", "strimzi.io/cluster").equals(cluster));
-    }
-
-    private List<Expression<Listener>> listeners(Field listeners) {
-        List<Expression<Listener>> clients = new ArrayList<>();
-        // Until Strimzi 0.21, their types were the keys.
-        listeners.entries().forEach((type, listener) -> {
-            if (!type.equals("plain") || listener.at("authentication").isPresent()) {
-                findings.add("listener:" + type, listener, DECISION);
-            }
-        });
-        for (Field listener : listeners.items()) {
-            String name = listener.name();
-            boolean isPlain = listener.text("type").equals("internal")
-                    && !listener.text("tls").equals("true")
-                    && !listener.at("authentication").isPresent();
-            Optional<Integer> port = ResourceFields.number(listener.at("port"));
-            if (isPlain && port.isPresent()) {
-                Field peers = listener.at("networkPolicyPeers");
-                Expression<Listener> open = Expression.of(Listener::plaintext, name, port.get());
-                clients.add(peers.isPresent() ? open : open.call(Listener::anyPeer));
-                listener.keep();
-                peers.became(
-                        Outcome.OURS,
-                        "pods in the same namespace can connect. To allow other clients, use peers(…); see docs/listeners.md");
-            } else {
-                findings.add("listener:" + name, listener, DECISION);
-            }
-        }
-        return clients;
+    private Stream<Field> ofCluster(String kind) {
+        return resource.objects().ofKind(kind).filter(resource::has);
     }
 
     /** Those of all brokers: pools have them, too. */
     private SortedMap<String, String> settings(Field config) {
         SortedMap<String, String> settings = new TreeMap<>();
         config.entries().forEach((key, value) -> {
-            if (OF_OLDER.contains(key)) {
+            if (SettingOptions.OF_OLD_CLUSTER.matcher(key).matches()) {
                 value.became(Outcome.OURS, "a new cluster has no older brokers to stay compatible with");
             } else {
                 fields.setting(settings, value, key);

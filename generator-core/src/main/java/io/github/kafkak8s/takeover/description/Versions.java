@@ -25,11 +25,6 @@ final class Versions {
                                 image + ": the tag does not contain a Kafka version, such as 3.5.1."
                                         + " Run kafka-topics --version in a pod, and use that version as the tag in the input."));
         image.became(Outcome.OURS, "the new pods use the official Apache Kafka image");
-        if (!set.isWithZooKeeper() && running.isBefore(3, 3)) {
-            throw new ImportException(
-                    image + ": KRaft clusters older than Kafka 3.3 were not production-ready and cannot be upgraded."
-                            + " Create a new cluster instead; see docs/takeover.md.");
-        }
         KafkaVersion version = ALL.stream()
                 .filter(one -> running.isBefore(one.major(), one.minor() + 1))
                 .findFirst()
@@ -38,6 +33,15 @@ final class Versions {
         return running.line().equals(version.line()) && running.patch() > version.patch()
                 ? new KafkaVersion(running.major(), running.minor(), running.patch())
                 : version;
+    }
+
+    /** For a new cluster: the same, so that clients meet no other change. Any version will do if the image does not tell. */
+    static KafkaVersion next(KafkaSet set) {
+        return set.version()
+                        .filter(running -> running.isBefore(NEWEST.major(), NEWEST.minor() + 1))
+                        .isPresent()
+                ? of(set)
+                : KafkaCluster.named("any").version();
     }
 
     /** What somebody asked an operator for. */

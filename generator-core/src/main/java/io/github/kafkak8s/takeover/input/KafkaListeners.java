@@ -3,6 +3,7 @@ package io.github.kafkak8s.takeover.input;
 import io.github.kafkak8s.layout.Names;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -15,6 +16,12 @@ import java.util.stream.Stream;
  * @param set whose settings say so
  */
 public record KafkaListeners(KafkaSet set) {
+    /** The SASL mechanisms with user and password. */
+    public static final List<String> WITH_PASSWORD = List.of("PLAIN", "SCRAM-SHA-256", "SCRAM-SHA-512");
+
+    /** How charts call the listener for clients of other networks. */
+    private static final Pattern OUTSIDE = Pattern.compile("(?i)(external|outside|public).*");
+
     /** A host that scripts fill in, or one of Kubernetes. */
     private static final Pattern INSIDE = Pattern.compile("[$]|placeholder|\\.svc(\\.|$)|#|localhost");
 
@@ -47,7 +54,60 @@ public record KafkaListeners(KafkaSet set) {
                 .filter(entry -> entry.startsWith(listener + ":"))
                 .map(entry -> entry.substring(listener.length() + 1))
                 .findFirst()
-                .orElse(listener);
+                // As in Kafka, where a listener is otherwise named after its protocol.
+                .orElse(
+                        ofControllers().contains(listener) && !listener.matches("SSL|SASL_.*")
+                                ? "PLAINTEXT"
+                                : listener);
+    }
+
+    /** The SASL mechanisms of a listener with logins. If the input does not say, a script or the image does: then all with passwords. */
+    public List<String> mechanisms(String listener) {
+        return setting(listener, "sasl.enabled.mechanisms")
+                .map(all -> List.of(all.toUpperCase(Locale.ROOT).split(" *, *")))
+                .orElse(WITH_PASSWORD);
+    }
+
+    /** A setting that a listener may have a value of its own for. */
+    public Optional<String> setting(String listener, String key) {
+        return set.setting(prefix(listener) + key).or(() -> set.setting(key));
+    }
+
+    /** What the keys of a listener's own settings begin with. */
+    public static String prefix(String listener) {
+        return "listener.name." + listener.toLowerCase(Locale.ROOT) + ".";
+    }
+
+    /** The Services with which clients start, because they lead to any broker. */
+    public Stream<Field> bootstrapServices() {
+        return set.objects()
+                .ofKind("Service")
+                .filter(set::isSelectedBy)
+                .filter(service -> !service.text("spec", "type").equals("ExternalName")
+                        && !service.text("spec", "clusterIP").equals("None")
+                        && OutsideServices.pod(service).isEmpty());
+    }
+
+    /** Clients use the listener between brokers, too, if other pods can use no other, or if a Service leads them there. */
+    public List<String> ofClients() {
+        Map<String, Integer> ports = ports();
+        ports.keySet().removeAll(ofControllers());
+        return ports.keySet().stream()
+                .filter(name -> !name.equals(betweenBrokers())
+                        || ports.keySet().stream()
+                                .filter(other -> !other.equals(name))
+                                .noneMatch(this::isForOtherPods)
+                        || bootstrapServices()
+                                .flatMap(service -> service.items("spec", "ports").stream())
+                                .anyMatch(one -> set.target(one) == ports.get(name)))
+                .toList();
+    }
+
+    private boolean isForOtherPods(String listener) {
+        return !isAdvertisedOutside(listener)
+                && ListenerAddress.all(set.setting("advertised.listeners").orElse(""))
+                        .noneMatch(address -> address.listener().equals(listener)
+                                && address.host().matches("localhost|127[.]0[.]0[.]1"));
     }
 
     /** The one between brokers. */
@@ -71,10 +131,11 @@ public record KafkaListeners(KafkaSet set) {
                 .allMatch(address -> WITH_LOCALHOST.contains(address.host()));
     }
 
-    /** Whether a listener sends clients to a name or an address that every pod has, or to nodes. */
+    /** Whether a listener is for clients outside Kubernetes: by its name, by its ports on the nodes, or by the host that it advertises. */
     public boolean isAdvertisedOutside(String listener) {
         String port = String.valueOf(ports().get(listener));
-        if (set.pod().text("hostNetwork").equals("true")
+        if (OUTSIDE.matcher(listener).matches()
+                || set.pod().text("hostNetwork").equals("true")
                 || set.container().items("ports").stream()
                         .anyMatch(one -> one.at("hostPort").isPresent()
                                 && one.text("containerPort").equals(port))) {

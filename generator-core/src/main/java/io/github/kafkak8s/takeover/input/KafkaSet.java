@@ -1,43 +1,25 @@
 package io.github.kafkak8s.takeover.input;
 
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * A StatefulSet that runs Kafka.
+ * A StatefulSet or Deployment that runs Kafka.
  *
- * @param objects of the input
- * @param object the StatefulSet
+ * @param objects those of its namespace
+ * @param object the StatefulSet or Deployment
  * @param container that of Kafka
  * @param settings of Kafka, by key
  */
 public record KafkaSet(KubernetesObjects objects, Field object, Field container, SortedMap<String, Field> settings) {
-    private static final Pattern IMAGE = Pattern.compile("(?:.*[/-])?kafka(?:[:@].*)?|.*/cp-server(?:[:@].*)?");
-
-    private KafkaSet(KubernetesObjects objects, Field object, Field container) {
+    KafkaSet(KubernetesObjects objects, Field object, Field container) {
         this(objects, object, container, new TreeMap<>());
         settings.putAll(KafkaSettings.of(this));
-    }
-
-    /** Those among objects. */
-    public static List<KafkaSet> of(KubernetesObjects objects) {
-        return objects.ofKind("StatefulSet")
-                .flatMap(object -> object.items("spec", "template", "spec", "containers").stream()
-                        .map(container -> new KafkaSet(objects, object, container))
-                        .filter(set -> set.settings.keySet().stream().anyMatch(KafkaSettings.OF_SERVERS::contains)
-                                || KafkaSettings.areMissing(set))
-                        // Others of the pod see the same files.
-                        .min(Comparator.comparing(set ->
-                                !IMAGE.matcher(set.container.text("image")).matches()))
-                        .stream())
-                .toList();
     }
 
     public String name() {
@@ -45,7 +27,16 @@ public record KafkaSet(KubernetesObjects objects, Field object, Field container,
     }
 
     public String namespace() {
-        return object.given("metadata", "namespace").orElse("default");
+        return objects.namespaceOf(object);
+    }
+
+    public boolean isDeployment() {
+        return object.text("kind").equals("Deployment");
+    }
+
+    /** What {@code kubectl exec} needs to reach Kafka's container in one of its pods, after the namespace. */
+    public List<String> anyContainer() {
+        return List.of(isDeployment() ? "deployment/" + name() : name() + "-0", "-c", container.name());
     }
 
     public Field pod() {
@@ -151,9 +142,22 @@ public record KafkaSet(KubernetesObjects objects, Field object, Field container,
         return !isController() || setting("process.roles").orElse("").contains("broker");
     }
 
+    /** Whether the input shows if it uses ZooKeeper or KRaft. If not, its image has a way of its own to write settings. */
+    public boolean showsSettings() {
+        return setting("zookeeper.connect").or(() -> setting("process.roles")).isPresent();
+    }
+
     public boolean isWithZooKeeper() {
         return setting("zookeeper.connect").isPresent()
                 && setting("process.roles").isEmpty();
+    }
+
+    /** Whether Kafka looks for ZooKeeper in its own pod. */
+    public boolean hasZooKeeperInPod() {
+        return isWithZooKeeper()
+                && setting("zookeeper.connect")
+                        .orElseThrow()
+                        .matches("(localhost|127\\.0\\.0\\.1|0\\.0\\.0\\.0|\\[::1])([:,/].*)?");
     }
 
     public Optional<ImageVersion> version() {
@@ -166,6 +170,19 @@ public record KafkaSet(KubernetesObjects objects, Field object, Field container,
 
     public KafkaListeners listeners() {
         return new KafkaListeners(this);
+    }
+
+    /** Whether ACLs restrict its clients. */
+    public boolean hasAuthorizer() {
+        return setting("authorizer.class.name").isPresent();
+    }
+
+    /** The addresses at which its pods look for the controllers; none with ZooKeeper. */
+    public List<String> quorum() {
+        return setting("controller.quorum.voters")
+                .or(() -> setting("controller.quorum.bootstrap.servers"))
+                .map(all -> List.of(all.split(" *, *")))
+                .orElse(List.of());
     }
 
     /** Whether the controllers themselves decide who votes: no setting does, and brokers know only where to ask. */

@@ -27,6 +27,9 @@ public final class KafkaSettings {
     /** What said before Kafka 3 where clients and brokers connect. */
     private static final Set<String> UNTIL_2 = Set.of("advertised.host.name", "advertised.port", "host.name", "port");
 
+    /** Some images take the key as it is written, after the name of its file: {@code SERVER_log_dirs}. */
+    private static final Pattern VARIABLE = Pattern.compile("KAFKA_.*|SERVER_[a-z0-9_]+");
+
     private static final String WITHOUT_EFFECT =
             "it had no effect, because Bitnami images ignore this environment variable when you provide server.properties";
 
@@ -75,11 +78,20 @@ public final class KafkaSettings {
         Map<Boolean, List<Map<String, Field>>> byName = files(set)
                 .filter(file -> !file.getKey().endsWith(".sh"))
                 .map(file -> Map.entry(file.getKey(), properties(file.getValue())))
-                .filter(file -> file.getValue().keySet().stream().anyMatch(OF_SERVERS::contains))
+                .filter(file -> isOfServers(file.getValue()))
                 .collect(Collectors.partitioningBy(
                         file -> commands.name(file.getKey()) || mounted.contains(file.getKey()),
                         Collectors.mapping(Map.Entry::getValue, Collectors.toList())));
         return byName.get(!byName.get(true).isEmpty());
+    }
+
+    /** Kafka Connect, Schema Registry and REST Proxy have {@code listeners}, too, but are clients of Kafka. */
+    private static boolean isOfServers(Map<String, Field> file) {
+        return file.keySet().stream().anyMatch(OF_SERVERS::contains)
+                && (file.containsKey("process.roles")
+                        || file.keySet().stream().noneMatch(key -> key.matches("bootstrap\\.servers|kafkastore\\..*")))
+                && !(file.containsKey("listeners")
+                        && file.get("listeners").text().matches("(?i)\\s*https?://.*"));
     }
 
     /** By name, all files of the ConfigMaps that a pod mounts. */
@@ -91,10 +103,10 @@ public final class KafkaSettings {
 
     /** Images of Bitnami make settings of some variables only, those of others of all that begin with KAFKA. */
     private static void put(Map<String, Field> settings, String variable, Field field) {
-        if (!variable.startsWith("KAFKA_")) {
+        if (!VARIABLE.matcher(variable).matches()) {
             return;
         }
-        String key = variable.replaceFirst("KAFKA_(CFG_)?", "")
+        String key = variable.replaceFirst("KAFKA_(CFG_)?|SERVER_", "")
                 .toLowerCase(Locale.ROOT)
                 .replace("___", "-")
                 .replace("__", "\0")

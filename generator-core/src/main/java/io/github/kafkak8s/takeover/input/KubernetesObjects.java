@@ -1,24 +1,25 @@
 package io.github.kafkak8s.takeover.input;
 
+import io.github.kafkak8s.records.Spelling;
 import io.github.kafkak8s.yaml.ForeignYaml;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * What {@code kubectl get … -o yaml} or {@code helm get manifest} printed.
+ * What {@code kubectl get … -o yaml} or {@code helm get manifest} printed. An object is known by its API group, kind, namespace and name.
  *
  * @param all each named by its kind and name
+ * @param namespace of the objects that name none
  */
-public record KubernetesObjects(List<Field> all) {
-    /** Names get into commands: none that a shell takes for something else. */
-    private static final Pattern NAME = Pattern.compile("[a-z0-9][a-z0-9.-]{0,252}");
-
-    /** The line that the parser quotes in a syntax error, and the marker below it. It may contain a password. */
-    private static final Pattern EXCERPT = Pattern.compile(":\n {4}[^\n]*\n +\\^");
+public record KubernetesObjects(List<Field> all, String namespace) {
+    /** What prints all that an import reads of an installation without an operator, up to its namespace. */
+    public static final String EXPORT = "kubectl get statefulset,deployment,service,configmap,pvc -o yaml -n ";
 
     /** Kubernetes' own notes in the metadata, which say nothing about how somebody installed something, and which nobody can apply. */
     public static final Set<String> NOTES = Set.of(
@@ -33,59 +34,116 @@ public record KubernetesObjects(List<Field> all) {
             "selfLink",
             "uid");
 
+    /** Names get into commands: none that a shell takes for something else. */
+    private static final Pattern NAME = Pattern.compile("[a-z0-9][a-z0-9.-]{0,252}");
+
+    private static final Pattern CORE = Pattern.compile("v1");
+    private static final Pattern APPS = Pattern.compile("(apps|extensions)/.*");
+    private static final Pattern STRIMZI = Pattern.compile("kafka\\.strimzi\\.io/[a-z0-9]+");
+
+    /** The kinds that an import reads, each with its {@code apiVersion}. Other API groups have kinds with the same names. */
+    private static final Map<String, Pattern> KINDS = Map.of(
+            "ConfigMap", CORE,
+            "PersistentVolumeClaim", CORE,
+            "Service", CORE,
+            "Deployment", APPS,
+            "StatefulSet", APPS,
+            "Kafka", STRIMZI,
+            "KafkaNodePool", STRIMZI,
+            "KafkaTopic", STRIMZI,
+            "Kafkacluster", Pattern.compile(".*"));
+
     /**
      * Reads all documents, and the elements of lists.
      *
-     * @throws ImportException if the text is no YAML, or has a Secret
+     * @param namespace of the objects that name none; if absent, the only one that others name, or {@code default}
+     * @throws ImportException if the text is not what kubectl prints, or has a Secret
      */
-    public static KubernetesObjects of(String yaml) {
+    public static KubernetesObjects of(String yaml, Optional<String> namespace) {
         List<Field> all = new ArrayList<>();
-        try {
-            for (ForeignYaml.Part document : ForeignYaml.read(yaml)) {
-                add(document, all);
-            }
-        } catch (IllegalArgumentException e) {
-            throw new ImportException("The input "
-                    + EXCERPT.matcher(e.getMessage()).replaceAll("").strip()
-                    + ". Use the output of kubectl get … -o yaml.");
-        }
-        return new KubernetesObjects(all);
+        Documents.of(yaml).forEach(document -> add(document, all));
+        List<String> named = all.stream()
+                .flatMap(object -> object.given("metadata", "namespace").stream())
+                .distinct()
+                .toList();
+        KubernetesObjects objects =
+                new KubernetesObjects(all, namespace.orElse(named.size() == 1 ? named.get(0) : "default"));
+        objects.refuseRepeated();
+        return objects;
     }
 
     private static void add(ForeignYaml.Part object, List<Field> all) {
         String kind = object.at("kind").text();
-        if (kind.endsWith("List") && object.entries().containsKey("items")) {
+        if (object.entries().containsKey("items")) {
+            if (!kind.endsWith("List")) {
+                throw new ImportException("The input is cut off: the list that starts at line " + object.line()
+                        + " lacks \"kind: List\", which kubectl prints last. Export the objects again.");
+            }
             object.at("items").items().forEach(item -> add(item, all));
             return;
         }
         if (kind.equals("Secret")) {
-            throw new ImportException(
-                    "The input contains a Secret at line " + object.line()
-                            + ", and import needs no Secrets. Delete the file, and export only statefulset,service,configmap,pvc.");
+            throw new ImportException("The input contains a Secret at line " + object.line()
+                    + ", and import needs no Secrets. Delete the file, and use the output of " + EXPORT + "NAMESPACE.");
         }
         if (kind.isEmpty()) {
             throw new ImportException("The YAML at line " + object.line()
                     + " of the input is not a Kubernetes object. import cannot read chart values."
-                    + " Use the output of kubectl get statefulset,service,configmap,pvc -o yaml.");
+                    + " Use the output of " + EXPORT + "NAMESPACE.");
         }
         String name = object.at("metadata").at("name").text();
-        if (!NAME.matcher(name).matches() || !kind.matches("[A-Za-z]+")) {
-            throw new ImportException("The object at line " + object.line()
-                    + " of the input has an invalid kind or name. Use the output of kubectl get … -o yaml.");
-        }
         Field field = Field.of(kind + " " + name, object);
+        if ((isRead(field) && !NAME.matcher(name).matches()) || !kind.matches("[A-Za-z][A-Za-z0-9]*")) {
+            throw new ImportException(
+                    "The object at line " + object.line() + " of the input has an invalid kind or name: "
+                            + Spelling.literal(field.path()) + ". Use the output of kubectl get … -o yaml.");
+        }
         NOTES.forEach(note -> field.at("metadata", note).became(Outcome.OURS, "Kubernetes sets this field"));
         field.at("status").became(Outcome.OURS, "Kubernetes sets this field");
         all.add(field);
     }
 
-    /** Those of a kind. */
-    public Stream<Field> ofKind(String kind) {
-        return all.stream().filter(object -> object.text("kind").equals(kind));
+    /** Either of two could be the older one. */
+    private void refuseRepeated() {
+        Map<String, Field> seen = new HashMap<>();
+        for (Field object : all) {
+            Field first = isRead(object) ? seen.put(namespaceOf(object) + " " + object.path(), object) : null;
+            if (first != null) {
+                throw new ImportException("The input contains " + object.path() + " twice, at lines " + first.line()
+                        + " and " + object.line()
+                        + ". Export the objects again, and write the file with > instead of >>.");
+            }
+        }
     }
 
-    /** One by kind and name. */
+    /** Whether an import reads objects of its kind and API group. */
+    public static boolean isRead(Field object) {
+        Pattern apiVersion = KINDS.get(object.text("kind"));
+        return apiVersion != null
+                && apiVersion.matcher(object.text("apiVersion")).matches();
+    }
+
+    public String namespaceOf(Field object) {
+        return object.given("metadata", "namespace").orElse(namespace);
+    }
+
+    /** Those that an object can refer to, which are those of its namespace. */
+    public KubernetesObjects around(Field object) {
+        String own = namespaceOf(object);
+        return new KubernetesObjects(
+                all.stream().filter(other -> namespaceOf(other).equals(own)).toList(), own);
+    }
+
+    /** Those of a kind that an import reads. */
+    public Stream<Field> ofKind(String kind) {
+        return all.stream().filter(object -> object.text("kind").equals(kind) && isRead(object));
+    }
+
+    /** One of {@link #namespace}, by kind and name. */
     public Optional<Field> find(String kind, String name) {
-        return ofKind(kind).filter(object -> object.name().equals(name)).findFirst();
+        return ofKind(kind)
+                .filter(object ->
+                        object.name().equals(name) && namespaceOf(object).equals(namespace))
+                .findFirst();
     }
 }

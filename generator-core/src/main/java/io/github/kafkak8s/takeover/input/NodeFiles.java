@@ -61,6 +61,11 @@ public record NodeFiles(Map<String, Map<String, String>> byPod) {
                 .toList();
     }
 
+    /** Whether the command asked a pod, whatever came of it. */
+    public boolean lists(String pod) {
+        return byPod.containsKey(pod);
+    }
+
     /** The id of a broker or controller. */
     public Optional<Integer> nodeId(String pod) {
         Map<String, String> file = byPod.getOrDefault(pod, Map.of());

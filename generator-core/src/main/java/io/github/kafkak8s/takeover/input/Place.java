@@ -13,6 +13,8 @@ import java.util.Optional;
  * @param instead what it is on if that is no claim
  */
 public record Place(Optional<Field> claim, Field mount, String folder, String instead) {
+    private static final String LOST = "not on a volume claim, so they are lost when the pods are replaced";
+
     /** The place of each of {@link KafkaSet#logDirs}. */
     public static List<Place> of(KafkaSet set) {
         return set.logDirs().stream().map(dir -> of(set, dir)).toList();
@@ -42,10 +44,14 @@ public record Place(Optional<Field> claim, Field mount, String folder, String in
                 .findFirst()
                 .orElse("emptyDir");
         return covered || kind.equals("emptyDir")
-                ? "not on a volume claim, so they are lost when the pods are replaced"
+                ? LOST
                 : kind.equals("persistentVolumeClaim")
                         ? "on a volume claim that several pods share, which kafka-k8s does not support"
                         : "on a volume of type " + kind + ", which kafka-k8s cannot take over";
+    }
+
+    public boolean isLostWithPod() {
+        return claim.isEmpty() && instead.equals(LOST);
     }
 
     /** The name of the claim template, or of the claim. */

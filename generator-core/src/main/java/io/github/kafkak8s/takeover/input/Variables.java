@@ -45,15 +45,20 @@ record Variables(Map<String, String> values) {
         for (Field source : set.container().items("envFrom")) {
             String prefix = source.text("prefix");
             objects.find("ConfigMap", source.text("configMapRef", "name"))
+                    .or(() -> HiddenSettings.copy(set, source.text("secretRef", "name")))
                     .map(configMap -> configMap.entries("data"))
                     .ifPresent(data -> data.forEach((name, value) -> fields.put(prefix + name, value)));
         }
         for (Field variable : set.container().items("env")) {
             Field reference = variable.at("valueFrom", "configMapKeyRef");
+            Field secret = variable.at("valueFrom", "secretKeyRef");
             fields.put(
                     variable.name(),
                     objects.find("ConfigMap", reference.name())
                             .map(configMap -> configMap.at("data", reference.text("key")))
+                            .or(() -> HiddenSettings.copy(set, secret.name())
+                                    .map(copy -> copy.at("data", secret.text("key"))))
+                            .filter(Field::isPresent)
                             .orElse(variable));
         }
         return fields;

@@ -36,6 +36,11 @@ public record Expression<T>(T value, Code code, String reason) {
         R call(A first, B second, C third);
     }
 
+    /** The same with one more argument. */
+    public interface Method4<A, B, C, D, R> extends Serializable {
+        R call(A first, B second, C third, D fourth);
+    }
+
     /** {@code Storage.emptyDir()}. */
     public static <R> Expression<R> of(Method0<R> factory) {
         return start(factory.call(), factory);
@@ -80,6 +85,11 @@ public record Expression<T>(T value, Code code, String reason) {
     /** {@code .onNodes("disk", "ssd")}. */
     public <A, B> Expression<T> call(Method3<T, A, B, T> method, A first, B second) {
         return then(method.call(value, first, second), method, first, second);
+    }
+
+    /** {@code .login(Mechanism.PLAIN, "mirror", "mirror-login")}. */
+    public <A, B, C> Expression<T> call(Method4<T, A, B, C, T> method, A first, B second, C third) {
+        return then(method.call(value, first, second, third), method, first, second, third);
     }
 
     /** The call, if there is an argument for it. */

@@ -1,5 +1,7 @@
 package io.github.kafkak8s.takeover.page;
 
+import io.github.kafkak8s.takeover.input.Shell;
+
 /** Our chart is the next revision of the release that was there. */
 record HelmRelease(Installation installation) implements Delivery {
     /** By default, Helm deletes all but ten revisions, and after some tries the one to go back to. */

@@ -9,6 +9,7 @@ import io.github.kafkak8s.takeover.input.Field;
 import io.github.kafkak8s.takeover.input.KafkaSet;
 import io.github.kafkak8s.takeover.input.KubernetesObjects;
 import io.github.kafkak8s.takeover.input.OutsideServices;
+import io.github.kafkak8s.takeover.input.Shell;
 import io.github.kafkak8s.yaml.Yaml;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +21,7 @@ import java.util.stream.Stream;
 /**
  * What runs, and what takes its place.
  *
- * @param objects all of the input
+ * @param objects those of its namespace
  * @param sets that run Kafka
  * @param cluster their description
  * @param rendered the folder with the manifests and the chart of the description
@@ -48,8 +49,10 @@ public record Installation(
                 && release.equals(cluster.name())
                 && objects.all().stream()
                         .filter(other -> release(other).equals(release))
-                        .allMatch(
-                                other -> other.text("metadata", "labels", NAME).equals(name));
+                        .allMatch(other ->
+                                other.text("metadata", "labels", NAME).equals(name)
+                                        && (!other.text("kind").equals("StatefulSet")
+                                                || sets.stream().anyMatch(set -> uses(set, other))));
     }
 
     private static String release(Field object) {
@@ -57,8 +60,14 @@ public record Installation(
     }
 
     /** The StatefulSets, and the Services, ConfigMaps and claims that their pods use. */
-    public List<Field> own() {
-        return objects.all().stream()
+    List<Field> own() {
+        return own(sets);
+    }
+
+    /** The same for any StatefulSets or Deployments of one namespace. */
+    public static List<Field> own(List<KafkaSet> sets) {
+        return sets.get(0).objects().all().stream()
+                .filter(KubernetesObjects::isRead)
                 .filter(object -> sets.stream().anyMatch(set -> uses(set, object)))
                 .toList();
     }
@@ -66,7 +75,7 @@ public record Installation(
     private static boolean uses(KafkaSet set, Field object) {
         String name = object.name();
         return switch (object.text("kind")) {
-            case "StatefulSet" -> set.object() == object;
+            case "StatefulSet", "Deployment" -> set.object() == object;
             case "Service" ->
                 set.isSelectedBy(object) || name.equals(set.object().text("spec", "serviceName"));
             case "ConfigMap" -> set.uses(object);
@@ -117,21 +126,30 @@ public record Installation(
         return labels;
     }
 
-    /** What ran before, as it can be applied again. */
-    public String before(String input) {
+    /**
+     * What ran before, as it can be applied again.
+     *
+     * @param elsewhere the namespace of objects that name none
+     */
+    public String before(String input, String elsewhere) {
         Set<String> kept = own().stream()
                 .filter(object -> !object.text("kind").equals("PersistentVolumeClaim"))
-                .map(Field::path)
+                .map(object -> object.text("apiVersion") + " " + object.path() + " " + objects.namespace())
                 .collect(Collectors.toSet());
         return Yaml.readAll(input).stream()
                 .flatMap(document -> ((Map<?, ?>) document).get("items") instanceof List<?> items
                         ? items.stream()
                         : List.of(document).stream())
                 .map(object -> (Map<?, ?>) object)
-                .filter(object ->
-                        kept.contains(object.get("kind") + " " + ((Map<?, ?>) object.get("metadata")).get("name")))
+                .filter(object -> kept.contains(identity(object, elsewhere)))
                 .map(Installation::applicable)
                 .collect(Collectors.joining("---\n"));
+    }
+
+    private static String identity(Map<?, ?> object, String elsewhere) {
+        Map<?, ?> metadata = object.get("metadata") instanceof Map<?, ?> given ? given : Map.of();
+        return object.get("apiVersion") + " " + object.get("kind") + " " + metadata.get("name") + " "
+                + (metadata.get("namespace") == null ? elsewhere : metadata.get("namespace"));
     }
 
     private static String applicable(Map<?, ?> object) {

@@ -1,6 +1,8 @@
 package io.github.kafkak8s.takeover.page;
 
-import io.github.kafkak8s.takeover.input.Field;
+import io.github.kafkak8s.takeover.input.KafkaSet;
+import io.github.kafkak8s.takeover.input.Shell;
+import java.util.stream.Stream;
 
 /** Objects that {@code kubectl} applies, whatever made the old ones. */
 record Manifests(Installation installation) implements Delivery {
@@ -30,13 +32,20 @@ record Manifests(Installation installation) implements Delivery {
 
     @Override
     public String afterwards() {
-        Field release = installation.sets().get(0).object().at("metadata", "annotations", "meta.helm.sh/release-name");
-        String name = Shell.word(release.text().replace('`', '\''));
+        KafkaSet set = installation.sets().get(0);
+        String name = Shell.word(set.instance().replace('`', '\''));
+        // What helm get manifest prints has Helm's labels, but not its annotations.
+        boolean isOfHelm = set.object()
+                        .at("metadata", "annotations", "meta.helm.sh/release-name")
+                        .isPresent()
+                || Stream.of("app.kubernetes.io/managed-by", "heritage")
+                        .anyMatch(label ->
+                                set.object().text("metadata", "labels", label).equals("Helm"));
         String namespace = installation.namespace();
         return "- Remove the old objects from your repository, so that no tool manages them any more"
-                + (release.isPresent()
+                + (isOfHelm
                         ? ".\n- The old objects belong to the Helm release `" + name
-                                + "`, which contains more than Kafka. Never uninstall this release."
+                                + "`. Never uninstall this release, because Helm would delete the new objects that have the same names."
                                 + " Before you disable Kafka in it, run `helm get manifest "
                                 + name + namespace + " | kubectl annotate" + namespace
                                 + " --overwrite -f - helm.sh/resource-policy=keep`.\n"

@@ -2,6 +2,7 @@ package io.github.kafkak8s.takeover.page;
 
 import io.github.kafkak8s.takeover.input.KafkaSet;
 import io.github.kafkak8s.takeover.input.OutsideServices;
+import io.github.kafkak8s.takeover.input.Shell;
 import java.util.List;
 import java.util.stream.Collectors;
 

@@ -9,6 +9,7 @@ import io.github.kafkak8s.model.KafkaCluster;
 import io.github.kafkak8s.model.pod.Resources;
 import io.github.kafkak8s.takeover.input.Field;
 import io.github.kafkak8s.takeover.input.KafkaSet;
+import io.github.kafkak8s.takeover.input.Shell;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -28,9 +29,9 @@ public final class TakeoverPage {
         this.delivery = Delivery.of(installation);
     }
 
-    public static String of(Installation installation) {
+    public static String of(Installation installation, LoginSteps logins, TopicSteps topics) {
         TakeoverPage page = new TakeoverPage(installation);
-        return page.before() + page.takeOver() + page.back() + page.afterwards();
+        return page.before(logins) + page.takeOver() + page.back() + page.afterwards() + topics.text(5);
     }
 
     /** What somebody may notice afterwards. */
@@ -54,7 +55,7 @@ public final class TakeoverPage {
                         resources.memory());
     }
 
-    private String before() {
+    private String before(LoginSteps logins) {
         return """
                 # Taking over %1$s
 
@@ -72,7 +73,7 @@ public final class TakeoverPage {
                 mvn kafka-k8s:generate
                 ```
 
-                Check that the partitions can tolerate a broker restart. The next command lists those that need attention:
+                %9$sCheck that the partitions can tolerate a broker restart. The next command lists those that need attention:
 
                 - `under-replicated`: these partitions have replicas that are out of sync. Do not continue until this list is empty.
                 - `at-min-isr` (Kafka 2.4 or newer): these partitions have only one replica, or only as many as `min.insync.replicas` requires. They are
@@ -102,7 +103,8 @@ public final class TakeoverPage {
                         PruneAnnotations.NEVER,
                         retention(),
                         delivery.check(),
-                        different());
+                        different(),
+                        logins.text());
     }
 
     /** Else whoever forgets --cascade=orphan loses all records. */

@@ -4,6 +4,7 @@ import io.github.kafkak8s.layout.Layout;
 import io.github.kafkak8s.model.listener.Inherited;
 import io.github.kafkak8s.takeover.input.KafkaListeners;
 import io.github.kafkak8s.takeover.input.KafkaSet;
+import io.github.kafkak8s.takeover.input.Shell;
 import java.util.Optional;
 
 /**
@@ -31,21 +32,25 @@ final class UnderReplicated {
                 .cluster()
                 .security()
                 .inherited()
-                .filter(one -> one.passwords().isPresent() && one.brokerLogin() != Inherited.Login.NONE);
+                .filter(one -> one.passwords().or(one::jaas).isPresent() && one.brokerLogin() != Inherited.Login.NONE);
         if (logins.isEmpty()) {
             return exec + " -- sh -c '" + TOOL + each + describe + "\n  done'";
         }
         Inherited.Login login = logins.get().brokerLogin();
+        Optional<String> jaas = logins.get().jaas();
+        String entry = jaas.isPresent()
+                ? "%s\\n\" \"$(printf %s \"$secret\" | sed \"s/[\\\\]/&&/g\")\""
+                : "org.apache.kafka.common.security." + (login == Inherited.Login.PLAIN ? "plain.Plain" : "scram.Scram")
+                        + "LoginModule required username=\\\"%s\\\" password=\\\"%s\\\";\\n\" "
+                        + logins.get().brokerUser() + " \"$secret\"";
         return "kubectl get secret" + namespace + " "
-                + Shell.word(logins.get().passwords().get())
-                + " -o 'jsonpath={.data.inter-broker-password}' | base64 -d |\n  "
+                + Shell.word(jaas.or(logins.get()::passwords).orElseThrow())
+                + " -o 'jsonpath={.data." + (jaas.isPresent() ? "broker" : "inter-broker-password")
+                + "}' | base64 -d |\n  "
                 + exec.replace("kubectl exec", "kubectl exec -i")
-                + " -- sh -c '" + TOOL + "read -r password\n  "
-                + each + "printf \"security.protocol=SASL_PLAINTEXT\\nsasl.mechanism=" + login
-                + "\\nsasl.jaas.config=org.apache.kafka.common.security."
-                + (login == Inherited.Login.PLAIN ? "plain.Plain" : "scram.Scram")
-                + "LoginModule required username=\\\"%s\\\" password=\\\"%s\\\";\\n\" "
-                + logins.get().brokerUser() + " \"$password\" |\n      "
+                + " -- sh -c '" + TOOL + "read -r secret\n  "
+                + each + "printf \"security.protocol=SASL_PLAINTEXT\\nsasl.mechanism=" + login + "\\nsasl.jaas.config="
+                + entry + " |\n      "
                 + describe.replace(" --describe", " --command-config /dev/stdin --describe")
                 + "\n  done'";
     }

@@ -3,7 +3,9 @@ package io.github.kafkak8s.maven.takeover;
 import io.github.kafkak8s.output.OutputException;
 import io.github.kafkak8s.output.TextFiles;
 import io.github.kafkak8s.takeover.Import;
+import io.github.kafkak8s.takeover.TopicImport;
 import io.github.kafkak8s.takeover.input.ImportException;
+import io.github.kafkak8s.takeover.input.KubernetesObjects;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.List;
@@ -20,13 +22,13 @@ import org.apache.maven.plugins.annotations.Parameter;
 import org.apache.maven.project.MavenProject;
 
 /**
- * Imports a running Kafka cluster. Writes its description as a Java class, and the takeover steps to
- * {@code takeover/<cluster>/TAKEOVER.md}. These steps replace the old pods with new ones on the same volumes, and include a rollback. The goal
- * never overwrites a file.
+ * Imports a running Kafka cluster. Writes its description as a Java class, and the takeover steps to {@code
+ * takeover/<cluster>/TAKEOVER.md}. These steps replace the old pods with new ones on the same volumes, and include a rollback. If the pods
+ * cannot be taken over, the steps lead to a new cluster and MirrorMaker 2. The goal never overwrites a file.
  */
 @Mojo(name = "import", threadSafe = true)
 public class ImportMojo extends AbstractMojo {
-    /** File with the output of {@code kubectl get statefulset,service,configmap,pvc -n NAMESPACE -o yaml}. It must not contain Secrets. */
+    /** File with the output of {@code kubectl get statefulset,deployment,service,configmap,pvc -o yaml -n NAMESPACE}. It must not contain Secrets. */
     @Parameter(property = "kafka-k8s.from")
     private File from;
 
@@ -37,6 +39,21 @@ public class ImportMojo extends AbstractMojo {
     /** The installation to import if the input contains several, usually the name of its Helm release. */
     @Parameter(property = "kafka-k8s.instance")
     private String instance;
+
+    /** The namespace of the installation. Set it if the input contains several namespaces, or none, like the output of {@code helm get manifest}. */
+    @Parameter(property = "kafka-k8s.namespace")
+    private String namespace;
+
+    /** Describes a new cluster next to the old one, with MirrorMaker 2 to copy the records, instead of a takeover of the old volumes. */
+    @Parameter(property = "kafka-k8s.mirror", defaultValue = "false")
+    private boolean mirror;
+
+    /**
+     * File with the output of {@code kafka-topics --describe}, and optionally of {@code kafka-configs --describe --entity-type topics}. The
+     * goal writes these topics to a class of their own. This parameter also works without {@code from}.
+     */
+    @Parameter(property = "kafka-k8s.topics")
+    private File topics;
 
     /** Items that you accept to leave behind, e.g. {@code listener:EXTERNAL}. The goal prints their names when it refuses an import. */
     @Parameter(property = "kafka-k8s.accept")
@@ -60,10 +77,10 @@ public class ImportMojo extends AbstractMojo {
     @Override
     public void execute() throws MojoExecutionException, MojoFailureException {
         // Maven would only say that a required parameter is missing.
-        if (from == null) {
+        if (from == null && topics == null) {
             throw new MojoFailureException(
                     "kafka-k8s.from is not set. Run the following command, then run import again with -Dkafka-k8s.from=running.yaml:\n\n"
-                            + "kubectl get statefulset,service,configmap,pvc -n NAMESPACE -o yaml >running.yaml");
+                            + KubernetesObjects.EXPORT + "NAMESPACE >running.yaml");
         }
         if (!SourceVersion.isName(packageName)) {
             throw new MojoFailureException("kafka-k8s.package: \"" + packageName
@@ -76,28 +93,54 @@ public class ImportMojo extends AbstractMojo {
         }
         Path folder = project.getBasedir().toPath();
         try {
-            Import.Result result = Import.of(new Import.Request(
-                    TextFiles.read(from.toPath()),
-                    Optional.ofNullable(meta).map(file -> TextFiles.read(file.toPath())),
-                    Optional.ofNullable(instance),
-                    Set.copyOf(accept),
-                    packageName,
-                    environment,
-                    folder.relativize(outputDirectory.toPath()).toString().replace(File.separatorChar, '/')));
-            String source = folder.relativize(Path.of(project.getBuild().getSourceDirectory())) + "/"
-                    + packageName.replace('.', '/') + "/" + result.className() + ".java";
-            Map<String, String> files = new TreeMap<>(Map.of(source, result.source()));
-            files.putAll(result.files());
+            Optional<Import.Result> cluster = Optional.ofNullable(from).map(file -> readCluster(folder));
+            String name =
+                    cluster.map(result -> result.cluster().name()).orElse(instance == null ? "running" : instance);
+            Optional<TopicImport> running = Optional.ofNullable(topics)
+                    .map(file -> TopicImport.of(TextFiles.read(file.toPath()), name, packageName, environment));
+            Map<String, String> files = new TreeMap<>();
+            cluster.ifPresent(result -> {
+                files.put(source(folder, result.className()), result.source());
+                files.putAll(result.files());
+            });
+            running.ifPresent(result -> files.put(source(folder, result.className()), result.source()));
             TextFiles.write(folder, files);
-            getLog().info("Wrote the description to " + source + ". Next, follow the steps in "
-                    + result.files().keySet().stream()
-                            .filter(file -> file.endsWith(".md"))
-                            .findFirst()
-                            .orElseThrow() + ".");
+            cluster.ifPresent(result -> {
+                result.warnings().forEach(getLog()::warn);
+                getLog().info("Wrote the description to " + source(folder, result.className())
+                        + ". Next, follow the steps in "
+                        + result.files().keySet().stream()
+                                .filter(file -> file.endsWith(".md"))
+                                .findFirst()
+                                .orElseThrow()
+                        + ".");
+            });
+            running.ifPresent(result -> getLog().info("Wrote the topics to " + source(folder, result.className())
+                    + ". Once the new pods run, add .topics(" + result.className()
+                    + ".all()) to the description, in place of any other topics(…)."));
         } catch (ImportException e) {
             throw new MojoFailureException(e.getMessage(), e);
         } catch (OutputException e) {
             throw new MojoExecutionException(e.getMessage(), e);
         }
+    }
+
+    private Import.Result readCluster(Path folder) {
+        return Import.of(new Import.Request(
+                TextFiles.read(from.toPath()),
+                Optional.ofNullable(meta).map(file -> TextFiles.read(file.toPath())),
+                Optional.ofNullable(instance),
+                Set.copyOf(accept),
+                packageName,
+                environment,
+                folder.relativize(outputDirectory.toPath()).toString().replace(File.separatorChar, '/'),
+                Optional.ofNullable(namespace),
+                mirror));
+    }
+
+    /** The file of a class, within the project. */
+    private String source(Path folder, String className) {
+        return folder.relativize(Path.of(project.getBuild().getSourceDirectory())) + "/" + packageName.replace('.', '/')
+                + "/" + className + ".java";
     }
 }

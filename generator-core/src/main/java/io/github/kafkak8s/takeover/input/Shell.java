@@ -1,4 +1,4 @@
-package io.github.kafkak8s.takeover.page;
+package io.github.kafkak8s.takeover.input;
 
 import java.util.List;
 import java.util.Map;
@@ -20,7 +20,7 @@ public final class Shell {
     }
 
     /** As {@code kubectl label} takes them. */
-    static String pairs(Map<String, String> labels) {
+    public static String pairs(Map<String, String> labels) {
         return words(labels.entrySet().stream()
                 .map(label -> label.getKey() + "=" + label.getValue())
                 .toList());

@@ -1,0 +1,87 @@
+package io.github.kafkak8s.takeover;
+
+import io.github.kafkak8s.takeover.description.Obstacles;
+import io.github.kafkak8s.takeover.input.HiddenSettings;
+import io.github.kafkak8s.takeover.input.ImportException;
+import io.github.kafkak8s.takeover.input.Installations.Workloads;
+import io.github.kafkak8s.takeover.input.KafkaSet;
+import io.github.kafkak8s.takeover.input.NodeFiles;
+import io.github.kafkak8s.takeover.page.NodeFilesCommand;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** What an import needs before it describes anything. Each refusal has all problems of its kind, and the way on. */
+final class Preconditions {
+    private Preconditions() {}
+
+    /** @param mirror whether a new cluster is described, for which the old pods need not be replaceable */
+    static void check(Workloads running, boolean mirror) {
+        refuse(running.sets().stream()
+                .flatMap(set -> HiddenSettings.of(set).stream())
+                .toList());
+        List<String> problems = new ArrayList<>();
+        for (KafkaSet set : running.sets()) {
+            if (set.replicas() == 0) {
+                problems.add(set.object() + ": has no pods. Scale it back up, and export the objects again.");
+            }
+            // Between the two, there are controllers that no description has: new pods would end the migration, or lose
+            // it.
+            if (!mirror
+                    && set.setting("zookeeper.metadata.migration.enable")
+                            .orElse("")
+                            .equals("true")) {
+                problems.add(
+                        set.object() + ": is migrating from ZooKeeper to KRaft (zookeeper.metadata.migration.enable)."
+                                + " Finish the migration and remove this setting from all pods, then export the objects again.");
+            }
+        }
+        if (running.brokers().isEmpty()) {
+            problems.add("The input contains controllers but no brokers. Export the StatefulSets of both.");
+        } else if (!mirror
+                && running.brokers().get(0).setting("process.roles").isPresent()
+                && running.sets().stream().noneMatch(KafkaSet::isController)) {
+            // They would become controllers themselves, without the metadata of any topic.
+            problems.add(
+                    "The input contains brokers but no controllers. Export the StatefulSets of both. If the input has both,"
+                            + " give their pod templates the same label app.kubernetes.io/instance there.");
+        }
+        refuse(problems);
+        List<String> obstacles = mirror ? List.of() : Obstacles.of(running);
+        if (!obstacles.isEmpty()) {
+            throw new ImportException(String.join("\n", obstacles) + "\n" + Obstacles.WAY_OUT);
+        }
+    }
+
+    /**
+     * What the disks of all pods say.
+     *
+     * @param warnings what the command for it may have wrong
+     */
+    static NodeFiles nodeFiles(Workloads running, Optional<String> text, List<String> warnings) {
+        NodeFiles files = NodeFiles.of(text.orElse(""));
+        List<String> unknown = files.missing(
+                running.sets().stream().flatMap(set -> set.pods().stream()).toList());
+        if (unknown.isEmpty()) {
+            return files;
+        }
+        String pods = String.join(", ", unknown);
+        String cause = text.isEmpty()
+                ? "import needs the node IDs and the cluster ID from the disks of " + pods + "."
+                : unknown.stream().allMatch(files::lists)
+                        ? "The kafka-k8s.meta file names " + pods + ", but not their node IDs and cluster ID."
+                                + " Probably kubectl exec failed, so read its error messages."
+                        : "The kafka-k8s.meta file does not contain the node IDs and the cluster ID of " + pods + ".";
+        throw new ImportException(
+                warnings.stream().map(warning -> warning + "\n").collect(Collectors.joining()) + cause
+                        + " Run the following command in a POSIX shell, then run import again with -Dkafka-k8s.meta=meta.txt:\n\n"
+                        + NodeFilesCommand.of(running.sets()));
+    }
+
+    private static void refuse(List<String> problems) {
+        if (!problems.isEmpty()) {
+            throw new ImportException(String.join("\n", problems));
+        }
+    }
+}

@@ -1,0 +1,111 @@
+package io.github.kafkak8s.takeover.description;
+
+import io.github.kafkak8s.model.Brokers;
+import io.github.kafkak8s.model.KafkaCluster;
+import io.github.kafkak8s.model.KafkaVersion;
+import io.github.kafkak8s.model.companion.MirrorMaker;
+import io.github.kafkak8s.model.network.Networking;
+import io.github.kafkak8s.takeover.input.ClusterDomain;
+import io.github.kafkak8s.takeover.input.ImportException;
+import io.github.kafkak8s.takeover.input.Installations.Workloads;
+import io.github.kafkak8s.takeover.input.JaasEntries;
+import io.github.kafkak8s.takeover.input.KafkaListeners;
+import io.github.kafkak8s.takeover.input.KafkaSet;
+import io.github.kafkak8s.takeover.input.Outcome;
+import io.github.kafkak8s.takeover.input.OutsideServices;
+import io.github.kafkak8s.takeover.java.Expression;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.stream.Stream;
+
+/** A new cluster like that of StatefulSets or Deployments, which copies their records. */
+public final class CopiedBrokers {
+    private final Workloads running;
+    private final KafkaSet first;
+    private final JaasEntries entries;
+    private final Choices choices = new Choices();
+
+    /** @param entries receives those that the description needs */
+    public CopiedBrokers(Workloads running, JaasEntries entries) {
+        this.running = running;
+        this.first = running.brokers().get(0);
+        this.entries = entries;
+    }
+
+    /**
+     * The description.
+     *
+     * @param accepted names of findings that somebody has accepted
+     * @throws ImportException if there are others, or something that nobody can accept
+     */
+    public Expression<KafkaCluster> describe(Set<String> accepted) {
+        return choices.describe(accepted, this::cluster);
+    }
+
+    private Expression<KafkaCluster> cluster(Findings findings) {
+        if (!first.showsSettings()) {
+            findings.add(
+                    "settings:" + first.name(),
+                    first.object(),
+                    "import cannot see the settings of this image, so it assumes Kafka's defaults,"
+                            + " such as a retention of seven days. Compare the description with the server.properties of a running pod.");
+        }
+        KafkaVersion version = Versions.next(first);
+        int old = running.brokers().stream().mapToInt(KafkaSet::replicas).sum();
+        // One more broker is cheaper than three controllers.
+        int count = old == 2 ? 3 : old;
+        first.object().at("spec", "replicas").became(Outcome.OURS, "the new cluster has at least as many brokers");
+        first.object().keep("metadata", "namespace");
+        Expression<KafkaCluster> cluster = NewCluster.withQuorum(
+                NewCluster.named(running.name(), first.namespace()).call(KafkaCluster::version, version), count);
+
+        Expression<Brokers> pods = new PodOptions(first, "brokers", choices).anew(Expression.of(Brokers::of, count));
+        Expression<Brokers> brokers = StorageOptions.like(first)
+                .map(storage -> pods.with(Brokers::storage, storage))
+                .orElse(pods);
+        SortedMap<String, String> settings = new SettingOptions(version, choices, findings).ofNewCluster(first);
+        cluster = cluster.with(KafkaCluster::brokers, SettingOptions.write(settings, brokers))
+                .call(KafkaCluster::imagePullSecrets, new PodOptions(first, "brokers", choices).pullSecrets())
+                .change(
+                        KafkaCluster::networking,
+                        "n",
+                        Networking.standard(),
+                        networking -> networking.callIfPresent(Networking::clusterDomain, ClusterDomain.of(first)));
+
+        PasswordOptions passwords = new PasswordOptions(first, entries, findings);
+        List<OldListener> clients = listeners(first.listeners().ofClients().stream());
+        clients.stream().filter(OldListener::hasPasswords).forEach(passwords::check);
+        cluster =
+                NewCluster.withListeners(cluster, clients, first.hasAuthorizer(), findings, passwords::withPlainUsers);
+        return NewCluster.withMirror(cluster, mirror(), findings);
+    }
+
+    private Optional<Expression<MirrorMaker>> mirror() {
+        KafkaListeners all = first.listeners();
+        List<OldListener> listeners =
+                listeners(Stream.concat(all.ofClients().stream(), Stream.of(all.betweenBrokers())));
+        boolean isOld =
+                first.version().filter(version -> version.isBefore(2, 1)).isPresent();
+        // The listener between brokers is the last resort: the old NetworkPolicies may close it.
+        return NewCluster.forMirror(listeners(all.ofClients().stream()), first.hasAuthorizer())
+                .filter(old -> !old.isOutside())
+                .or(() -> NewCluster.forMirror(listeners, first.hasAuthorizer()))
+                .map(old -> {
+                    Expression<MirrorMaker> mirror = NewCluster.mirror(old, running.name() + "-old-ca");
+                    return old.asksForCertificate()
+                            ? mirror.call(
+                                    (Expression.Method2<MirrorMaker, String, MirrorMaker>)
+                                            MirrorMaker::clientCertificate,
+                                    NewCluster.MIRROR_USER)
+                            : mirror;
+                })
+                .map(mirror -> isOld ? NewCluster.forOldBrokers(mirror) : mirror);
+    }
+
+    private List<OldListener> listeners(Stream<String> names) {
+        OutsideServices outside = new OutsideServices(running.brokers());
+        return names.map(name -> OldListener.of(first, outside, name)).toList();
+    }
+}

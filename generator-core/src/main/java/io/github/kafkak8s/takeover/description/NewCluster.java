@@ -1,0 +1,153 @@
+package io.github.kafkak8s.takeover.description;
+
+import io.github.kafkak8s.model.KRaft;
+import io.github.kafkak8s.model.KafkaCluster;
+import io.github.kafkak8s.model.KafkaVersion;
+import io.github.kafkak8s.model.companion.MirrorMaker;
+import io.github.kafkak8s.model.listener.Certificates;
+import io.github.kafkak8s.model.listener.Listener;
+import io.github.kafkak8s.model.listener.Security;
+import io.github.kafkak8s.model.pod.Image;
+import io.github.kafkak8s.takeover.input.Outcome;
+import io.github.kafkak8s.takeover.java.Expression;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.stream.Stream;
+
+/** What a cluster next to an old one has, whatever runs the old one: a name of its own, listeners for the same clients, and MirrorMaker. */
+final class NewCluster {
+    /** In the old cluster: the user of MirrorMaker. In Kubernetes: the Secret with its password or certificate. */
+    static final String MIRROR_USER = "mirror-maker";
+
+    private static final int CONTROLLERS = 3;
+    private static final String OWN_LISTENER = " Describe this listener yourself; see docs/listeners.md.";
+
+    private NewCluster() {}
+
+    static Expression<KafkaCluster> named(String old, String namespace) {
+        return Expression.of(KafkaCluster::named, old + "-new").call(KafkaCluster::namespace, namespace);
+    }
+
+    /** Gives it controllers of its own, unless its brokers make a good quorum. */
+    static Expression<KafkaCluster> withQuorum(Expression<KafkaCluster> cluster, int brokers) {
+        return brokers == 1 || brokers == CONTROLLERS
+                ? cluster
+                : cluster.with(KafkaCluster::coordination, Expression.of(KRaft::dedicated, CONTROLLERS));
+    }
+
+    /**
+     * Gives it a listener for each old one. New clusters have logins only with TLS.
+     *
+     * @param acls whether ACLs restrict the old cluster's clients
+     * @param users adds the PLAIN users of an old listener
+     */
+    static Expression<KafkaCluster> withListeners(
+            Expression<KafkaCluster> cluster,
+            List<OldListener> listeners,
+            boolean acls,
+            Findings findings,
+            BiFunction<Expression<Listener>, OldListener, Expression<Listener>> users) {
+        List<Expression<Listener>> clients = new ArrayList<>();
+        for (OldListener old : listeners) {
+            // Clients get a new address anyway, and the ports after 9092 are those of brokers and controllers.
+            int port = clients.isEmpty() ? 9092 : 9100 + clients.size();
+            Optional<String> reason = withoutEqual(old);
+            if (reason.isPresent()) {
+                findings.add(
+                        "listener:" + old.name(),
+                        old.field(),
+                        "the listener " + old.name() + " " + reason.get() + OWN_LISTENER);
+                continue;
+            }
+            Expression<Listener> listener = old.hasPasswords()
+                    ? users.apply(PasswordOptions.scram(old, port), old)
+                    : old.asksForCertificate()
+                            ? Expression.of(Listener::mutualTls, old.describedName(), port)
+                            : Expression.of(Listener::plaintext, old.describedName(), port);
+            old.field().otherwise(Outcome.OURS, "the new cluster has a listener for the same clients");
+            clients.add(old.field().at("networkPolicyPeers").isPresent() ? listener : listener.call(Listener::anyPeer));
+        }
+        Expression<KafkaCluster> secured =
+                listeners.stream().noneMatch(old -> old.hasLogin() || old.tls()) || onlyPlaintext(clients)
+                        ? cluster
+                        : cluster.because(
+                                        "Name an Issuer of cert-manager, or use Certificates.secret(…); see docs/listeners.md.")
+                                .change(
+                                        KafkaCluster::security,
+                                        "s",
+                                        Security.none(),
+                                        security -> security.with(
+                                                        Security::certificates,
+                                                        Expression.of(Certificates::issuedBy, "kafka-ca"))
+                                                .call(Security::acls, acls));
+        return secured.withAll(KafkaCluster::listeners, clients, Listener[]::new);
+    }
+
+    /** False for none: a cluster whose old listeners all had TLS or logins must not get the default listener without them. */
+    private static boolean onlyPlaintext(List<Expression<Listener>> clients) {
+        return !clients.isEmpty()
+                && clients.stream().noneMatch(listener -> listener.value().isEncrypted());
+    }
+
+    private static Optional<String> withoutEqual(OldListener old) {
+        if (old.isOutside()) {
+            return Optional.of("is for clients outside Kubernetes, who need new addresses.");
+        }
+        if (!old.mechanisms().isEmpty() && !old.hasPasswords()) {
+            return Optional.of(
+                    "accepts " + String.join(" and ", old.mechanisms()) + ", which import does not carry over.");
+        }
+        return Optional.of("uses TLS without a login, which kafka-k8s does not offer.")
+                .filter(reason -> old.tls() && !old.hasLogin());
+    }
+
+    /** The listener that MirrorMaker reads from with the least preparation. With ACLs, it needs a login. */
+    static Optional<OldListener> forMirror(List<OldListener> listeners, boolean acls) {
+        return listeners.stream()
+                .filter(old -> old.mechanisms().isEmpty() || old.hasPasswords())
+                .min(Comparator.comparing(OldListener::isOutside)
+                        .thenComparing(old -> old.hasLogin() != acls)
+                        .thenComparing(OldListener::asksForCertificate)
+                        .thenComparing(OldListener::tls));
+    }
+
+    /**
+     * MirrorMaker for a listener, apart from a client certificate.
+     *
+     * @param authority the Secret with the CA of the old cluster
+     */
+    static Expression<MirrorMaker> mirror(OldListener old, String authority) {
+        Expression<MirrorMaker> mirror = Expression.of(MirrorMaker::from, old.address());
+        mirror = old.tls()
+                ? mirror.call((Expression.Method2<MirrorMaker, String, MirrorMaker>) MirrorMaker::tls, authority)
+                : mirror;
+        // PLAIN comes first: where it is on, it has users, whereas charts turn on SCRAM without any.
+        Optional<MirrorMaker.Mechanism> mechanism = Stream.of(MirrorMaker.Mechanism.values())
+                .filter(one -> old.mechanisms().contains(one.toString()))
+                .findFirst();
+        return mechanism.isEmpty()
+                ? mirror
+                : mirror.because("Name a user of the old cluster who may read all topics and groups.")
+                        .call(MirrorMaker::login, mechanism.get(), MIRROR_USER, MIRROR_USER);
+    }
+
+    /** Kafka 4 cannot read from brokers before 2.1. */
+    static Expression<MirrorMaker> forOldBrokers(Expression<MirrorMaker> mirror) {
+        return mirror.with(
+                MirrorMaker::image, Expression.of(Image::kafka, "docker.io/apache/kafka:" + KafkaVersion.V3_9_1));
+    }
+
+    static Expression<KafkaCluster> withMirror(
+            Expression<KafkaCluster> cluster, Optional<Expression<MirrorMaker>> mirror, Findings findings) {
+        if (mirror.isEmpty()) {
+            findings.error(
+                    "MirrorMaker needs a listener of the old cluster without a login, or with PLAIN, SCRAM or client certificates."
+                            + " Add such a listener, and export the objects again.");
+        }
+        return cluster.because("Temporary: remove MirrorMaker once all clients use this cluster.")
+                .withAll(KafkaCluster::companions, mirror.stream().toList(), MirrorMaker[]::new);
+    }
+}

@@ -1,0 +1,62 @@
+package io.github.kafkak8s.takeover.description;
+
+import io.github.kafkak8s.model.listener.Listener;
+import io.github.kafkak8s.model.listener.PlainUsers;
+import io.github.kafkak8s.takeover.input.Field;
+import io.github.kafkak8s.takeover.input.JaasEntries;
+import io.github.kafkak8s.takeover.input.KafkaListeners;
+import io.github.kafkak8s.takeover.input.KafkaSet;
+import io.github.kafkak8s.takeover.java.Expression;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/** Who logs in to a listener with a password. Kafka stores SCRAM users itself, but PLAIN users are in the old brokers' settings. */
+record PasswordOptions(KafkaSet brokers, JaasEntries entries, Findings findings) {
+    /** Names the clients that a listener of ours would lock out. */
+    void check(OldListener old) {
+        List<String> others = old.mechanisms().stream()
+                .filter(mechanism -> !KafkaListeners.WITH_PASSWORD.contains(mechanism))
+                .toList();
+        if (!others.isEmpty()) {
+            findings.add(
+                    "login:" + old.name(),
+                    old.field(),
+                    "clients can log in to the listener " + old.name() + " with " + String.join(" and ", others)
+                            + ", which import does not carry over. For tokens, add Listener.oauth yourself; see docs/listeners.md.");
+        }
+        brokers.settings().forEach((key, field) -> {
+            if (old.hasPasswords()
+                    && key.matches(Pattern.quote(KafkaListeners.prefix(old.name()))
+                            + "(plain|scram[^.]*)\\.sasl\\.server\\.callback\\.handler\\.class")) {
+                findings.add(
+                        "users:" + old.name(),
+                        field,
+                        "this class checks the passwords of the listener " + old.name()
+                                + ", but the new brokers do not use the class."
+                                + " Its users would be locked out. List them with plainUsers(…); see docs/listeners.md.");
+            }
+        });
+    }
+
+    /** The listener with the same PLAIN users, if the old one has any. */
+    Expression<Listener> withPlainUsers(Expression<Listener> listener, OldListener old) {
+        if (!old.mechanisms().contains("PLAIN")) {
+            return listener;
+        }
+        Field entry = brokers.settings().get(KafkaListeners.prefix(old.name()) + "plain.sasl.jaas.config");
+        if (entry != null && entry.at("valueFrom", "secretKeyRef").isPresent()) {
+            Field reference = entry.keep().at("valueFrom", "secretKeyRef");
+            return listener.with(
+                    Listener::plainUsers, Expression.of(PlainUsers::jaas, reference.name(), reference.text("key")));
+        }
+        String key = old.describedName() + "-users";
+        entries.copy(key, brokers, old.name(), "PLAIN");
+        return listener.with(Listener::plainUsers, Expression.of(PlainUsers::jaas, entries.secret(), key));
+    }
+
+    /** A listener with TLS that accepts the same kinds of SCRAM. */
+    static Expression<Listener> scram(OldListener old, int port) {
+        Expression<Listener> listener = Expression.of(Listener::scram, old.describedName(), port);
+        return old.mechanisms().contains("SCRAM-SHA-256") ? listener.call(Listener::scramSha256) : listener;
+    }
+}

@@ -1,0 +1,38 @@
+package io.github.kafkak8s.takeover.description;
+
+import io.github.kafkak8s.check.keys.TopicKeys;
+import io.github.kafkak8s.model.provisioning.Topic;
+import io.github.kafkak8s.takeover.input.TopicList.RunningTopic;
+import io.github.kafkak8s.takeover.java.Expression;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+/** The topics of a running cluster, as they are: describing them changes nothing in Kafka. */
+public final class RunningTopics {
+    /** Those of Kafka, of Confluent's brokers, and of MirrorMaker. */
+    private static final Pattern INTERNAL =
+            Pattern.compile("__.*|_confluent.*|mm2-.*\\.internal|.*\\.checkpoints\\.internal");
+
+    private RunningTopics() {}
+
+    /** All but the internal ones. No setting is left out because a rule refuses it: the Job would then remove it from the topic. */
+    public static List<Expression<Topic>> of(List<RunningTopic> topics) {
+        return topics.stream()
+                .filter(topic -> !INTERNAL.matcher(topic.name()).matches())
+                .map(RunningTopics::describe)
+                .toList();
+    }
+
+    private static Expression<Topic> describe(RunningTopic running) {
+        Expression<Topic> topic = Expression.of(Topic::named, running.name())
+                .call(Topic::partitions, running.partitions())
+                .call(Topic::replicationFactor, running.replicationFactor());
+        for (Map.Entry<String, String> setting : running.settings().entrySet()) {
+            topic = TopicKeys.isOfTools(setting.getKey())
+                    ? topic
+                    : topic.call(Topic::config, setting.getKey(), setting.getValue());
+        }
+        return topic;
+    }
+}

@@ -1,0 +1,80 @@
+package io.github.kafkak8s.takeover.description;
+
+import io.github.kafkak8s.model.KafkaCluster;
+import io.github.kafkak8s.model.companion.MirrorMaker;
+import io.github.kafkak8s.takeover.input.Field;
+import io.github.kafkak8s.takeover.input.Installations.Resource;
+import io.github.kafkak8s.takeover.input.Outcome;
+import io.github.kafkak8s.takeover.java.Expression;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/** The listeners of a {@code Kafka} of Strimzi: those of the new cluster, and the one that MirrorMaker reads from. */
+record StrimziListeners(Resource resource, Findings findings) {
+    /** Until Strimzi 0.21, listeners were keys with fixed ports. */
+    private static final Map<String, Integer> OLD_PORTS = Map.of("plain", 9092, "tls", 9093, "external", 9094);
+
+    Expression<KafkaCluster> addTo(Expression<KafkaCluster> cluster) {
+        Field kafka = resource.object().at("spec", "kafka");
+        List<OldListener> listeners = new ArrayList<>();
+        kafka.entries("listeners")
+                .forEach((name, field) -> listeners.add(listener(
+                        field,
+                        name,
+                        OLD_PORTS.getOrDefault(name, 9094),
+                        !name.equals("plain") && !field.text("tls").equals("false"),
+                        name.equals("external"))));
+        for (Field field : kafka.items("listeners")) {
+            int port = field.given("port")
+                    .filter(text -> text.matches("[0-9]{1,5}"))
+                    .map(Integer::valueOf)
+                    .orElse(9092);
+            listeners.add(listener(
+                    field,
+                    field.name(),
+                    port,
+                    field.text("tls").equals("true"),
+                    !field.text("type").matches("internal|cluster-ip")));
+            field.at("networkPolicyPeers")
+                    .became(
+                            Outcome.OURS,
+                            "pods in the same namespace can connect. To allow other clients, use peers(…); see docs/listeners.md");
+        }
+        boolean acls = kafka.at("authorization").isPresent();
+        kafka.at("authorization")
+                .became(Outcome.LEFT, "describe your users and their ACLs as applications; see docs/topics.md");
+        return NewCluster.withMirror(
+                NewCluster.withListeners(cluster, listeners, acls, findings, (listener, old) -> listener),
+                NewCluster.forMirror(listeners, acls).map(this::mirror),
+                findings);
+    }
+
+    private OldListener listener(Field field, String name, int port, boolean tls, boolean isOutside) {
+        String login = field.text("authentication", "type");
+        List<String> mechanisms = switch (login) {
+            case "", "tls" -> List.of();
+            case "scram-sha-512" -> List.of("SCRAM-SHA-512");
+            default -> List.of("logins of the type " + login);
+        };
+        // Only internal listeners share a Service, and Strimzi says in the status what it has made for the others.
+        String service = resource.name()
+                + (field.text("type").equals("cluster-ip") || isOutside
+                        ? "-kafka-" + name + "-bootstrap."
+                        : "-kafka-bootstrap.");
+        String address = resource.object()
+                .at("status", "listeners")
+                .named(name)
+                .given("bootstrapServers")
+                .orElse(service + resource.objects().namespace() + ".svc:" + port);
+        return new OldListener(field, name, port, tls, mechanisms, login.equals("tls"), isOutside, address);
+    }
+
+    /** The Secrets and their keys are those that Strimzi writes for the cluster, and for a KafkaUser. */
+    private Expression<MirrorMaker> mirror(OldListener old) {
+        Expression<MirrorMaker> mirror = NewCluster.mirror(old, resource.name() + "-cluster-ca-cert");
+        return old.asksForCertificate()
+                ? mirror.call(MirrorMaker::clientCertificate, NewCluster.MIRROR_USER, "user.crt", "user.key")
+                : mirror;
+    }
+}

@@ -1,0 +1,109 @@
+package io.github.kafkak8s.takeover;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
+
+import io.github.kafkak8s.Generator;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Installations as public repositories have them. Each gives a description that compiles, renders, and keeps what matters. */
+class PublicManifestsTest {
+    private static Attempt of(String name) {
+        return Attempt.of("public/" + name);
+    }
+
+    static Stream<Arguments> installations() {
+        return Stream.of(
+                arguments(of("jaas-file").ids("ticks", 1), """
+                        .logFolder("kafka-logs-ticks-0")
+                        Inherited.between("SASL_PLAINTEXT", 9092).jaas("ticks-jaas")
+                        Listener.inherited("saslplaintext", 9092)
+                        .bootstrapService("ticks")
+                        """),
+                arguments(of("plain-by-variable").ids("orders", 0, 1, 2).accept("files:orders-stores"), """
+                        Inherited.between("SASL", 9092).controllerPort(29093).jaas("orders-jaas").logins(Login.PLAIN, Login.NONE)
+                        .set("min.insync.replicas", "2")
+                        """),
+                arguments(
+                        of("scram-between-brokers")
+                                .meta(Source.files("visits", "node.id", 0, 1, 2)
+                                        .replaceAll(
+                                                "pod=.*-(.)\n",
+                                                "$0advertised.listeners=EXTERNAL://203.0.113.7:1909$1\n")),
+                        """
+                        .jaas("visits-jaas").logins(Login.SCRAM_SHA_512, Login.NONE)
+                        Listener.inherited("internal", 9092)
+                        Access.addresses("203.0.113.7:19090", "203.0.113.7:19091", "203.0.113.7:19092")
+                        """),
+                arguments(of("connect-beside-scram").ids("changes", 1), """
+                        .logFolder("store")
+                        .clusterDomain("site.lan")
+                        .set("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer")
+                        .set("super.users", "User:chief;User:ANONYMOUS")
+                        Listener.inherited("saslplaintext", 9092)
+                        """),
+                arguments(
+                        of("statefulset-per-broker")
+                                .ids("depot1", 1)
+                                .ids("depot2", 2)
+                                .accept("service:depot-entry2"),
+                        """
+                        Brokers.of(1).name("depot1")
+                        .brokerPool("depot2", Brokers.of(1).name("depot2")
+                        .onNodes("machine", "store2")
+                        """),
+                arguments(of("unusual-image").ids("archive", 1, 2, 3), """
+                        .set("log.retention.hours", "2147483647")
+                        .firstNodeId(1).storage(Storage.claim(Size.gibibytes(1)).named("records"))
+                        """),
+                arguments(of("deployment-per-broker").mirror().accept("listener:EXTERNAL"), """
+                        Brokers.of(3).storage(Storage.claim(Size.of("100Mi")))
+                        MirrorMaker.from("credit-0.demo.svc.cluster.local:9092")
+                        """),
+                arguments(of("separate-controller").mirror(), """
+                        .set("log.cleanup.policy", "compact")
+                        .set("log.retention.ms", "6048000000")
+                        MirrorMaker.from("feed-1-pods.demo.svc.cluster.local:9092")
+                        """),
+                arguments(of("sasl-ssl-own-file").mirror(), """
+                        .plainUsers(PlainUsers.jaas("ledger-new-jaas", "sslinternal-users"))
+                        :9093").tls("ledger-old-ca").login(Mechanism.PLAIN,
+                        .set("compression.type", "zstd")
+                        """),
+                arguments(of("tls-between-brokers").mirror().accept("listener:SSL"), """
+                        .set("log.retention.hours", "-1")
+                        MirrorMaker.from("meters-0.meters-pods.demo.svc.cluster.local:9093").tls("meters-old-ca")
+                        Certificates.issuedBy(
+                        """),
+                arguments(of("strimzi-logins-only").accept("listener:external"), """
+                        Toleration.equal("for-brokers", "true")
+                        Listener.scram("plain", 9092)
+                        Listener.mutualTls("tls", 9101)
+                        MirrorMaker.from("sky-kafka-bootstrap.demo.svc:9092").login(Mechanism.SCRAM_SHA_512,
+                        """),
+                arguments(of("strimzi-rack-jvm").accept("listener:tls"), """
+                        .heap(Size.gibibytes(6))
+                        .onNodes(NodeLabels.in("group", "river"))
+                        MirrorMaker.from("river-kafka-bootstrap.demo.svc:9092")
+                        """));
+    }
+
+    @ParameterizedTest(name = "[{index}]")
+    @MethodSource("installations")
+    void eachIsDescribedAsItRuns(Attempt attempt, String lines, @TempDir Path folder)
+            throws IOException, ReflectiveOperationException {
+        Import.Result result = attempt.run();
+
+        assertThat(attempt.source()).contains(lines.lines().toList());
+        assertThat(result.source() + result.page()).doesNotContain("\"PASSWORD\"");
+        assertThat(CompiledSource.define(folder, result.className(), result.source()))
+                .isEqualTo(result.cluster());
+        assertThat(Generator.manifests(result.cluster())).isNotEmpty();
+    }
+}
