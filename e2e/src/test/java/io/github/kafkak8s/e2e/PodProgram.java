@@ -17,6 +17,11 @@ final class PodProgram implements AutoCloseable {
 
     /** Starts it with the bootstrap address, the file that ends it, and these arguments. */
     static PodProgram start(KafkaClient client, Class<?> program, String arguments) {
+        return start(client, program, client.cluster().bootstrap(), arguments);
+    }
+
+    /** The same with another address. */
+    static PodProgram start(KafkaClient client, Class<?> program, String bootstrap, String arguments) {
         String file = program.getName().replace('.', '/') + ".class";
         String copy = KafkaClient.WORK + "/" + file;
         String name = program.getSimpleName();
@@ -28,7 +33,7 @@ final class PodProgram implements AutoCloseable {
                         client,
                         name,
                         "CLASSPATH=" + KafkaClient.WORK + " /opt/kafka/bin/kafka-run-class.sh " + program.getName()
-                                + " " + client.cluster().bootstrap() + " " + end(name) + " " + arguments));
+                                + " " + bootstrap + " " + end(name) + " " + arguments));
     }
 
     /** What it said so far. */

@@ -18,9 +18,14 @@ final class Records {
 
     /** Notes what another client found, and fails if a record is lost or doubled. */
     void check(Tally tally) {
+        checkAtLeastOnce(tally);
+        assertThat(tally.doubled()).as("doubled records of " + tally.read()).isZero();
+    }
+
+    /** The same for a consumer group, which reads records again if it could not commit its offsets. */
+    void checkAtLeastOnce(Tally tally) {
         sum = Optional.of(sum.map(tally::plus).orElse(tally));
         assertThat(tally.lost()).as("lost records of " + tally.written()).isZero();
-        assertThat(tally.doubled()).as("doubled records of " + tally.read()).isZero();
     }
 
     /** Notes how long the cluster took, from the change until all of its pods were ready. */

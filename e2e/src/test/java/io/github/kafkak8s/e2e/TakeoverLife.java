@@ -39,7 +39,6 @@ import org.junit.jupiter.api.io.TempDir;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 abstract class TakeoverLife {
-    private static final Pattern COMMANDS = Pattern.compile("```sh\n(.*?)```", Pattern.DOTALL);
     private static final Duration IN_SYNC = Duration.ofMinutes(3);
     /** A pod of the right description is ready by then. */
     private static final Duration STUCK = Duration.ofSeconds(75);
@@ -51,7 +50,7 @@ abstract class TakeoverLife {
     private Shell shell;
     private KafkaClient client;
     private Topic topic;
-    private Import.Result imported;
+    private ImportedProject imported;
     private int loads;
 
     TakeoverLife(String installation) {
@@ -82,35 +81,9 @@ abstract class TakeoverLife {
     @Order(1)
     @DisplayName("import")
     void whatIsImportedCompilesAndRenders() throws IOException, ReflectiveOperationException {
-        String objects = shell.run("kubectl get statefulset,service,configmap,pvc -n " + namespace + " -o yaml");
-        String[] command = new String[1];
-        assertThatThrownBy(() -> read(objects, Optional.empty()))
-                .isInstanceOfSatisfying(
-                        ImportException.class,
-                        first -> command[0] =
-                                first.getMessage().substring(first.getMessage().indexOf('{')));
-        shell.run(command[0]);
-        imported = read(objects, Optional.of(TextFiles.read(folder.resolve("meta.txt"))));
-
-        KafkaCluster described = CompiledSource.define(folder, imported.className(), imported.source());
-        assertThat(described).isEqualTo(imported.cluster());
-        System.out.println(imported.source());
-        render("deploy", described);
-        TextFiles.write(folder, imported.files());
-        shell.run(section(1).replaceAll("(?m)^mvn .*$", ""));
-    }
-
-    private Import.Result read(String objects, Optional<String> nodeFiles) {
-        return Import.of(
-                new Import.Request(objects, nodeFiles, Optional.empty(), Set.of(), "com.example", "", "deploy"));
-    }
-
-    private void render(String output, KafkaCluster described) {
-        Map<String, String> files = new TreeMap<>();
-        Generator.manifests(described).forEach((name, text) -> files.put(output + "/mine/manifests/" + name, text));
-        Generator.chart(described, ChartInfo.of("1.0.0"))
-                .forEach((name, text) -> files.put(output + "/mine/chart/" + name, text));
-        TextFiles.write(folder, files);
+        imported = new ImportedProject(folder, namespace);
+        imported.render("deploy", imported.cluster());
+        shell.run(imported.section(1));
     }
 
     @Test
@@ -126,11 +99,11 @@ abstract class TakeoverLife {
             mistakes.put("id", wrong -> wrong.clusterId("AAAAAAAAAAAAAAAAAAAAAA"));
         }
         mistakes.forEach((name, mistake) -> {
-            render(name, mistake.apply(imported.cluster()));
+            imported.render(name, mistake.apply(imported.cluster()));
             Map<String, String> before = uids();
             during(records, () -> {
                 // Without the commands that wait for the end, which never comes.
-                shell.run(section(2).replace("deploy/", name + "/").replaceAll("(?m)^kubectl (wait|rollout).*$", ""));
+                shell.run(imported.section(2).replace("deploy/", name + "/").replaceAll("(?m)^kubectl (wait|rollout).*$", ""));
                 Waits.await("a new last pod", Duration.ofMinutes(3))
                         // In between, there is none.
                         .untilAsserted(() -> assertThat(uids().get(last())).isNotEqualTo(before.get(last())));
@@ -144,7 +117,7 @@ abstract class TakeoverLife {
                 Map<String, String> after = uids();
                 after.put(last(), before.get(last()));
                 assertThat(after).as("pods after a wrong " + name).isEqualTo(before);
-                shell.run(section(3));
+                shell.run(imported.section(3));
             });
         });
     }
@@ -162,8 +135,8 @@ abstract class TakeoverLife {
     @Order(3)
     @DisplayName("taken over")
     void theStepsTakeItOver(Records records) {
-        during(records, () -> shell.run(section(2)));
-        assertThat(cluster.kafka().getImage()).isEqualTo("docker.io/apache/kafka:3.9.1");
+        during(records, () -> shell.run(imported.section(2)));
+        assertThat(cluster.kafka().getImage()).isEqualTo("docker.io/apache/kafka:" + imported.cluster().version());
         cluster.awaitReady();
     }
 
@@ -171,7 +144,7 @@ abstract class TakeoverLife {
     @Order(4)
     @DisplayName("the way back")
     void thereIsAWayBack(Records records) {
-        during(records, () -> shell.run(section(3)));
+        during(records, () -> shell.run(imported.section(3)));
         assertThat(cluster.kafka().getImage()).startsWith("docker.io/bitnamilegacy/kafka:");
     }
 
@@ -179,7 +152,7 @@ abstract class TakeoverLife {
     @Order(5)
     @DisplayName("taken over again")
     void theStepsWorkAgain(Records records) {
-        during(records, () -> shell.run(section(2)));
+        during(records, () -> shell.run(imported.section(2)));
         cluster.awaitReady();
     }
 
@@ -214,17 +187,6 @@ abstract class TakeoverLife {
             records.watched(Availability.last(watch.end()));
         }
         records.check(topic);
-    }
-
-    /** The commands of a section of the page. */
-    private String section(int number) {
-        String page = imported.page();
-        String section = page.substring(
-                page.indexOf("\n## " + number + "."), page.indexOf("\n## ", page.indexOf("\n## " + number + ".") + 1));
-        return COMMANDS.matcher(section)
-                .results()
-                .map((MatchResult block) -> block.group(1))
-                .collect(Collectors.joining());
     }
 
     private String last() {
