@@ -1,9 +1,8 @@
 package io.github.kafkak8s.e2e;
 
-import java.nio.file.Files;
-import org.junit.jupiter.api.io.TempDir;
-import java.nio.file.Path;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -11,6 +10,7 @@ import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
 
 /** An installation of hand-written manifests, whose clients log in with PLAIN. Only its JAAS file knows their passwords. */
 @ExtendWith(Cases.class)
@@ -48,15 +48,19 @@ abstract class HandWrittenLife {
                     user_shop="%2$s" user_mirror-maker="%2$s";
                 };
                 """.formatted(UUID.randomUUID(), password));
-        String manifests = HandWrittenLife.class.getResource("/installations/manifests/" + installation + ".yaml").getPath();
+        String manifests = HandWrittenLife.class
+                .getResource("/installations/manifests/" + installation + ".yaml")
+                .getPath();
         shell.run("""
                 kubectl create secret generic -n %1$s logins --from-file=jaas.conf
                 kubectl apply -n %1$s -f %2$s
                 kubectl rollout status -n %1$s %3$s/mine --timeout=5m
                 """.formatted(namespace, manifests, brokers == 1 ? "deployment" : "statefulset"));
         client = KafkaClient.startWith("docker.io/apache/kafka:4.4.0", new KafkaPods(namespace, "application"));
-        topics(login("shop"), "--create --topic " + RunningApplication.TOPIC + " --partitions 6 --replication-factor " + brokers
-                + " --config retention.ms=-1");
+        topics(
+                login("shop"),
+                "--create --topic " + RunningApplication.TOPIC + " --partitions 6 --replication-factor " + brokers
+                        + " --config retention.ms=-1");
     }
 
     @AfterAll
@@ -73,7 +77,8 @@ abstract class HandWrittenLife {
     String topics(String settings, String arguments) {
         String file = KafkaClient.WORK + "/tool.properties";
         RunningApplication.write(client, file, settings);
-        return client.run("/opt/kafka/bin/kafka-topics.sh --bootstrap-server " + settings.lines().findFirst().orElseThrow().split("=", 2)[1]
-                + " --command-config " + file + " " + arguments + " 2>&1");
+        return client.run("/opt/kafka/bin/kafka-topics.sh --bootstrap-server "
+                + settings.lines().findFirst().orElseThrow().split("=", 2)[1] + " --command-config " + file + " "
+                + arguments + " 2>&1");
     }
 }

@@ -1,13 +1,14 @@
 package io.github.kafkak8s.e2e;
 
-import org.junit.jupiter.api.Test;
-import java.util.List;
-import java.io.IOException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.github.kafkak8s.model.provisioning.Topic;
+import java.io.IOException;
+import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
-import io.github.kafkak8s.model.provisioning.Topic;
+import org.junit.jupiter.api.Test;
 
 /** A cluster with PLAIN users is taken over and given back, while an application that logs in writes and reads. */
 class PlainUsersIT extends HandWrittenLife {
@@ -22,7 +23,9 @@ class PlainUsersIT extends HandWrittenLife {
         project = new ImportedProject(folder, namespace);
         project.render("deploy", project.cluster());
 
-        assertThat(shell.run(project.section(1))).contains("under-replicated:\nat-min-isr:\n").doesNotContain(password, "Exception");
+        assertThat(shell.run(project.section(1)))
+                .contains("under-replicated:\nat-min-isr:\n")
+                .doesNotContain(password, "Exception");
     }
 
     @Test
@@ -47,7 +50,9 @@ class PlainUsersIT extends HandWrittenLife {
                 kubectl logs -n %1$s -l job-name
                 """.formatted(namespace));
 
-        assertThat(topics).containsExactly(Topic.named("ledger").partitions(6).replicationFactor(3).config("retention.ms", "-1"));
+        assertThat(topics)
+                .containsExactly(
+                        Topic.named("ledger").partitions(6).replicationFactor(3).config("retention.ms", "-1"));
         assertThat(log).contains("are as described, 0 changes");
     }
 

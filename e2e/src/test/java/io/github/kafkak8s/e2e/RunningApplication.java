@@ -1,18 +1,20 @@
 package io.github.kafkak8s.e2e;
 
-import java.time.Duration;
-import java.util.stream.IntStream;
-import java.util.regex.Pattern;
-import java.util.regex.Matcher;
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.github.kafkak8s.e2e.pod.Traffic;
+import java.time.Duration;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /** A producer and a consumer that log in with PLAIN, and run in the client's pod while something happens to their cluster. */
 final class RunningApplication implements AutoCloseable {
     static final String TOPIC = "ledger";
 
     private static final String SETTINGS = KafkaClient.WORK + "/application.properties";
-    private static final Pattern SUMMARY = Pattern.compile("written=(\\d+) read=(\\d+) lost=(\\d+) doubled=(\\d+) refused=0 ");
+    private static final Pattern SUMMARY =
+            Pattern.compile("written=(\\d+) read=(\\d+) lost=(\\d+) doubled=(\\d+) refused=0 ");
 
     private final KafkaClient client;
     private final PodProgram program;
@@ -37,7 +39,8 @@ final class RunningApplication implements AutoCloseable {
 
     /** Replaces a file in the client's pod at once. */
     static void write(KafkaClient client, String file, String text) {
-        client.run("printf %s " + io.github.kafkak8s.takeover.input.Shell.word(text) + " >" + file + ".new && mv " + file + ".new " + file);
+        client.run("printf %s " + io.github.kafkak8s.takeover.input.Shell.word(text) + " >" + file + ".new && mv "
+                + file + ".new " + file);
     }
 
     void stop() {
@@ -55,7 +58,9 @@ final class RunningApplication implements AutoCloseable {
         String output = program.end();
         Matcher summary = SUMMARY.matcher(output);
         assertThat(summary.find()).as(output).isTrue();
-        int[] numbers = IntStream.rangeClosed(1, 4).map(group -> Integer.parseInt(summary.group(group))).toArray();
+        int[] numbers = IntStream.rangeClosed(1, 4)
+                .map(group -> Integer.parseInt(summary.group(group)))
+                .toArray();
         return new Tally(numbers[0], numbers[1], numbers[2], numbers[3]);
     }
 
@@ -65,8 +70,10 @@ final class RunningApplication implements AutoCloseable {
     }
 
     private void await(String state) {
-        Waits.await("an application that says " + state, Duration.ofMinutes(3)).untilAsserted(() -> assertThat(
-                        program.output().lines().filter(line -> line.matches("flowing|stopped")))
-                .last().isEqualTo(state));
+        Waits.await("an application that says " + state, Duration.ofMinutes(3))
+                .untilAsserted(
+                        () -> assertThat(program.output().lines().filter(line -> line.matches("flowing|stopped")))
+                                .last()
+                                .isEqualTo(state));
     }
 }

@@ -1,28 +1,16 @@
 package io.github.kafkak8s.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.github.kafkak8s.Generator;
-import io.github.kafkak8s.chart.ChartInfo;
 import io.github.kafkak8s.e2e.pod.PartitionWatch;
 import io.github.kafkak8s.model.KafkaCluster;
 import io.github.kafkak8s.model.listener.Inherited;
-import io.github.kafkak8s.output.TextFiles;
-import io.github.kafkak8s.takeover.CompiledSource;
-import io.github.kafkak8s.takeover.Import;
-import io.github.kafkak8s.takeover.input.ImportException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
@@ -103,7 +91,9 @@ abstract class TakeoverLife {
             Map<String, String> before = uids();
             during(records, () -> {
                 // Without the commands that wait for the end, which never comes.
-                shell.run(imported.section(2).replace("deploy/", name + "/").replaceAll("(?m)^kubectl (wait|rollout).*$", ""));
+                shell.run(imported.section(2)
+                        .replace("deploy/", name + "/")
+                        .replaceAll("(?m)^kubectl (wait|rollout).*$", ""));
                 Waits.await("a new last pod", Duration.ofMinutes(3))
                         // In between, there is none.
                         .untilAsserted(() -> assertThat(uids().get(last())).isNotEqualTo(before.get(last())));
@@ -136,7 +126,8 @@ abstract class TakeoverLife {
     @DisplayName("taken over")
     void theStepsTakeItOver(Records records) {
         during(records, () -> shell.run(imported.section(2)));
-        assertThat(cluster.kafka().getImage()).isEqualTo("docker.io/apache/kafka:" + imported.cluster().version());
+        assertThat(cluster.kafka().getImage())
+                .isEqualTo("docker.io/apache/kafka:" + imported.cluster().version());
         cluster.awaitReady();
     }
 

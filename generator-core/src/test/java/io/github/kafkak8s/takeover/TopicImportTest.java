@@ -82,6 +82,16 @@ class TopicImportTest {
     }
 
     @Test
+    void heartbeatsAreInternalOnlyNextToMirrorMaker() {
+        String heartbeats = TOPICS.replace("bills", "heartbeats");
+
+        assertThat(read(heartbeats)).extracting(Topic::name).containsExactly("heartbeats", "orders");
+        assertThat(read(heartbeats.replace("__consumer_offsets", "mm2-offsets.old.internal")))
+                .extracting(Topic::name)
+                .containsExactly("orders");
+    }
+
+    @Test
     void olderToolsAreUnderstood() {
         assertThat(read("""
                 Topic:bills\tPartitionCount:1\tReplicationFactor:1\tConfigs:

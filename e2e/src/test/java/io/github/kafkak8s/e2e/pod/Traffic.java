@@ -1,16 +1,16 @@
 package io.github.kafkak8s.e2e.pod;
 
-import java.nio.file.Files;
-import java.util.Set;
-import java.time.Duration;
-import java.nio.file.Path;
 import java.io.IOException;
-import java.util.Locale;
+import java.io.StringReader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
+import java.util.Properties;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.io.StringReader;
-import java.util.Properties;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -67,8 +67,16 @@ public final class Traffic {
             }
         }
         long lost = written.stream().filter(value -> !read.contains(value)).count();
-        System.out.printf(Locale.ROOT, "written=%d read=%d lost=%d doubled=%d refused=%d writePause=%.1f readPause=%.1f%n",
-                written.size(), reads.get(), lost, reads.get() - read.size(), refused.get(), pauses[0][1] / 1e9, pauses[1][1] / 1e9);
+        System.out.printf(
+                Locale.ROOT,
+                "written=%d read=%d lost=%d doubled=%d refused=%d writePause=%.1f readPause=%.1f%n",
+                written.size(),
+                reads.get(),
+                lost,
+                reads.get() - read.size(),
+                refused.get(),
+                pauses[0][1] / 1e9,
+                pauses[1][1] / 1e9);
     }
 
     private void runWith(String text) throws IOException, InterruptedException {
@@ -81,7 +89,8 @@ public final class Traffic {
         consuming = true;
         Thread consumer = new Thread(() -> consume(settings));
         consumer.start();
-        try (KafkaProducer<String, String> producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
+        try (KafkaProducer<String, String> producer =
+                new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
             while (!Files.exists(end) && Files.readString(file).equals(text)) {
                 send(producer);
             }
@@ -113,7 +122,8 @@ public final class Traffic {
     }
 
     private void consume(Properties settings) {
-        try (KafkaConsumer<String, String> consumer = new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
+        try (KafkaConsumer<String, String> consumer =
+                new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
             consumer.subscribe(List.of(topic));
             int own = 0;
             while (consuming) {

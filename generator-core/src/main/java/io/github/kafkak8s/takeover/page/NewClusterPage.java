@@ -29,7 +29,11 @@ public final class NewClusterPage {
         this.namespace = Shell.word(cluster.namespace().name());
     }
 
-    /** @param rendered the folder with the manifests and the chart of the description */
+    /**
+     * The page, up to its tables.
+     *
+     * @param rendered the folder with the manifests and the chart of the description
+     */
     public static String of(KafkaCluster cluster, Found old, String rendered, LoginSteps logins, TopicSteps topics) {
         NewClusterPage page = new NewClusterPage(cluster, old, rendered);
         return page.introduction() + page.prepare(logins) + page.move() + topics.text(5);
@@ -183,11 +187,12 @@ public final class NewClusterPage {
                 ```
 
                 To see how far MirrorMaker is, run `kubectl exec -n %3$s deployment/%1$s -- sh %4$s status`.
-                Continue when few records remain. While producers write, the two clusters are never equal.
+                Fix its warnings, and continue when few records remain. While producers write, the two clusters are never equal.
 
                 ## 3. Switch the clients
 
-                Stop all producers, then all consumers. The next command returns once the new cluster has every record and every group's offsets:
+                Stop all producers. Let the consumers read the remaining records, and stop the consumers.
+                The next command returns once the new cluster has every record and every group's offsets:
 
                 ```sh
                 kubectl exec -n %3$s deployment/%1$s -- sh %4$s wait

@@ -236,7 +236,7 @@ class MirrorMakerTest {
     }
 
     private static String until(Predicate<String> expected) throws IOException, InterruptedException {
-        long end = System.nanoTime() + Duration.ofSeconds(120).toNanos();
+        long end = System.nanoTime() + Duration.ofMinutes(2).toNanos();
         while (true) {
             String status = status();
             if (expected.test(status)) {
