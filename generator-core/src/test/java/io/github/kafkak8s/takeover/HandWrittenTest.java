@@ -125,6 +125,9 @@ class HandWrittenTest {
                                         "{name: KAFKA_LISTENER_SECURITY_PROTOCOL_MAP, value: 'PLAINTEXT:PLAINTEXT,HOST:PLAINTEXT'}"),
                                 ""),
                         "Listener.plaintext(\"plaintext\", 9092).anyPeer()"),
+                arguments(
+                        set(env("{name: KAFKA_ADVERTISED_LISTENERS, value: 'PLAINTEXT://POD.orders:9092'}"), ""),
+                        "Listener.plaintext(\"plaintext\", 9092).anyPeer()"),
                 // The pods need another Service for their names.
                 arguments(
                         set(env(), "") + service("clusterIP: 10.0.0.7, ports: [{port: 9092}]"),

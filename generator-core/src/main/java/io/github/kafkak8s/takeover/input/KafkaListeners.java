@@ -156,6 +156,10 @@ public record KafkaListeners(KafkaSet set) {
         return INSIDE.matcher(host).find()
                 || (labels.length == 1 && !host.startsWith("["))
                 || set.pods().contains(labels[0])
+                // Whatever stands before the Service of the pods is a placeholder for their names.
+                || set.service()
+                        .filter(name -> host.endsWith("." + name) || host.endsWith("." + name + "." + set.namespace()))
+                        .isPresent()
                 || set.objects().find("Service", labels[0]).isPresent();
     }
 }
