@@ -43,7 +43,7 @@ public final class ConfigFiles {
         files.put("start.sh", () -> StartScripts.of(podSet));
         files.put(SyncScripts.STOP, () -> StopScript.of(podSet));
         files.put(Functions.FILE, () -> Functions.of(podSet));
-        if (podSet.hasCertificates()) {
+        if (podSet.mountsCertificates()) {
             files.put(CertificateScript.FILE, () -> CertificateScript.of(podSet));
         }
         if (!podSet.isKafka()) {

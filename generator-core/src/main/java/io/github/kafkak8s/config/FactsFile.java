@@ -40,7 +40,7 @@ final class FactsFile {
 
     private static Connections connections(PodSet podSet) {
         if (!podSet.isKafka()) {
-            return Connections.ofServers(podSet.hasCertificates());
+            return Connections.ofServers(podSet.mountsCertificates());
         }
         Map<String, String> settings = new HashMap<>(ServerProperties.owned(podSet));
         settings.putAll(TlsConfig.of(podSet));

@@ -30,7 +30,7 @@ public final class ZooKeeperConfig {
                 # A server's own DNS name may not resolve yet when it starts to listen.
                 quorumListenOnAllIPs=true
                 """.formatted(Port.ZOOKEEPER_CLIENT.number()));
-        if (ensemble.hasCertificates()) {
+        if (ensemble.mountsCertificates()) {
             text.append(tls());
         }
         List<String> hosts = ensemble.hosts();

@@ -35,18 +35,13 @@ public record Endpoint(String name, Port port, SecurityProtocol protocol, Option
                 .orElse(List.of(encrypted));
     }
 
-    static Endpoint of(Listener listener) {
-        return new Endpoint(Port.of(listener), listener.protocol(), Optional.of(listener));
+    public static Endpoint of(Listener listener) {
+        return new Endpoint(listener.nameInKafka(), Port.of(listener), listener.protocol(), Optional.of(listener));
     }
 
-    /** Whether clients use this one, too. The names of their listeners have no underscores, which Kafka's may have. */
-    boolean isSharedWith(Listener listener) {
-        return port.number() == listener.port() && name.replace("_", "").equalsIgnoreCase(listener.name());
-    }
-
-    /** The same, for these clients as well. */
-    Endpoint with(Listener listener) {
-        return new Endpoint(name, Port.of(listener), listener.protocol(), Optional.of(listener));
+    /** The same under another name. */
+    Endpoint named(String other) {
+        return new Endpoint(other, port, protocol, clients);
     }
 
     /** Its entry in {@code listeners}: without a host it is bound to all addresses, IPv6 included. */

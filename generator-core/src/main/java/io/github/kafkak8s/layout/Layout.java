@@ -130,7 +130,9 @@ public final class Layout {
         Port open = inherited().map(Port::between).orElse(Port.REPLICATION);
         return Endpoint.internal(cluster.security(), open, Port.REPLICATION_TLS, logsIn(Inherited::brokerLogin))
                 .stream()
-                .map(this::sharedWithClients)
+                .map(endpoint -> inherited().isPresent() && endpoint.port().equals(open)
+                        ? sharedWithClients(endpoint.named(inherited().get().listener()))
+                        : endpoint)
                 .toList();
     }
 
@@ -154,9 +156,10 @@ public final class Layout {
     /** Only an installation that is taken over may have one listener for both. */
     private Endpoint sharedWithClients(Endpoint between) {
         return clientListeners().stream()
-                .filter(listener -> inherited().isPresent() && between.isSharedWith(listener))
+                .map(Endpoint::of)
+                .filter(clients -> clients.name().equals(between.name())
+                        && clients.port().number() == between.port().number())
                 .findFirst()
-                .map(between::with)
                 .orElse(between);
     }
 
@@ -193,7 +196,7 @@ public final class Layout {
 
     /** Whether anything has certificates: in a cluster that is taken over, listeners may have them before the cluster does. */
     public boolean hasAnyCertificates() {
-        return brokers().hasCertificates();
+        return brokers().mountsCertificates();
     }
 
     /** The applications that need a Secret: those of the description, and the test clients. */

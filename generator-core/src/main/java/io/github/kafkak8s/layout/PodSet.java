@@ -84,7 +84,7 @@ public record PodSet(Layout layout, Kind kind, Optional<String> pool, String pat
     }
 
     /** Whether the pods mount certificates: the cluster's, or those of a listener. */
-    public boolean hasCertificates() {
+    public boolean mountsCertificates() {
         return (layout.hasCertificates() && (isKafka() || layout.isZooKeeperEncrypted()))
                 || clientListeners().stream()
                         .anyMatch(listener -> listener.certificates().isPresent());
@@ -143,9 +143,8 @@ public record PodSet(Layout layout, Kind kind, Optional<String> pool, String pat
         if (kind == Kind.BROKER) {
             endpoints.addAll(layout.replication());
             layout.clientListeners().stream()
-                    .filter(listener -> endpoints.stream()
-                            .noneMatch(shared -> shared.clients().equals(Optional.of(listener))))
                     .map(Endpoint::of)
+                    .filter(endpoint -> !endpoints.contains(endpoint))
                     .forEach(endpoints::add);
         }
         if (isWithKRaft() && isQuorum()) {

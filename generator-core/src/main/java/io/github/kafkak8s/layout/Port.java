@@ -53,7 +53,9 @@ public record Port(String name, int number) {
 
     /** Between brokers of a cluster that is taken over. */
     static Port between(Inherited inherited) {
-        return new Port(inherited.listener().toLowerCase(Locale.ROOT).replace('_', '-'), inherited.port());
+        String name = inherited.listener().toLowerCase(Locale.ROOT).replace('_', '-');
+        // Kubernetes allows no longer name for a port.
+        return new Port(name.length() > 15 ? "inter-broker" : name, inherited.port());
     }
 
     public static Port of(Listener listener) {

@@ -130,7 +130,9 @@ public record TlsSecret(String owner, String name, Optional<Certificates.Issued>
 
     private static Set<String> inside(Layout layout) {
         Set<String> names = new LinkedHashSet<>();
-        layout.podSets().stream().filter(PodSet::hasCertificates).forEach(podSet -> names.add("*" + podSet.domain()));
+        layout.podSets().stream()
+                .filter(PodSet::mountsCertificates)
+                .forEach(podSet -> names.add("*" + podSet.domain()));
         String bootstrap = Names.bootstrapService(layout.cluster());
         names.add(bootstrap);
         for (String domain :

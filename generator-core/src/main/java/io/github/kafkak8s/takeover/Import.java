@@ -129,7 +129,7 @@ public final class Import {
                     new CustomResources(resource).describe(request.accepted()), new JaasEntries(found.name()), own);
         }
         Workloads running = (Workloads) found;
-        boolean mirror = request.mirror() || Obstacles.areAccepted(running, request.accepted());
+        boolean mirror = request.mirror() || Obstacles.isMoveAccepted(running, request.accepted());
         Preconditions.check(running, mirror);
         if (mirror) {
             JaasEntries entries = new JaasEntries(found.name() + "-new");
@@ -206,7 +206,8 @@ public final class Import {
     }
 
     static String className(String environment, String cluster, String suffix) {
-        return WORD.matcher(environment + "-" + cluster)
+        boolean isWord = environment.isEmpty() || Character.isLetter(environment.charAt(0));
+        return WORD.matcher(isWord ? environment + "-" + cluster : cluster + "-" + environment)
                         .replaceAll(letter -> letter.group(1).toUpperCase(Locale.ROOT))
                 + suffix;
     }

@@ -4,6 +4,7 @@ import io.github.kafkak8s.takeover.description.Obstacles;
 import io.github.kafkak8s.takeover.input.HiddenSettings;
 import io.github.kafkak8s.takeover.input.ImportException;
 import io.github.kafkak8s.takeover.input.Installations.Workloads;
+import io.github.kafkak8s.takeover.input.KafkaListeners;
 import io.github.kafkak8s.takeover.input.KafkaSet;
 import io.github.kafkak8s.takeover.input.NodeFiles;
 import io.github.kafkak8s.takeover.page.NodeFilesCommand;
@@ -11,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** What an import needs before it describes anything. Each refusal has all problems of its kind, and the way on. */
 final class Preconditions {
@@ -47,11 +49,23 @@ final class Preconditions {
                     "The input contains brokers but no controllers. Export the StatefulSets of both. If the input has both,"
                             + " give their pod templates the same label app.kubernetes.io/instance there.");
         }
+        running.brokers().stream().limit(1).forEach(brokers -> protocols(brokers, mirror, problems));
         refuse(problems);
         List<String> obstacles = mirror ? List.of() : Obstacles.of(running);
         if (!obstacles.isEmpty()) {
             throw new ImportException(String.join("\n", obstacles) + "\n" + Obstacles.WAY_OUT);
         }
+    }
+
+    /** A takeover can leave a listener of clients behind, by name. A new cluster would take it for one without a login. */
+    private static void protocols(KafkaSet brokers, boolean mirror, List<String> problems) {
+        KafkaListeners listeners = brokers.listeners();
+        Stream.concat(Stream.of(listeners.betweenBrokers()), mirror ? listeners.ofClients().stream() : Stream.empty())
+                .distinct()
+                .filter(name -> !listeners.showsProtocol(name))
+                .forEach(name ->
+                        problems.add(brokers.object() + ": the input does not show the protocol of the listener " + name
+                                + ". Look up listener.security.protocol.map in a pod, and add it to the input."));
     }
 
     /**

@@ -157,10 +157,14 @@ public final class ListenerBases {
     /** Not from Bitnami: whole JAAS entries, and TLS only for clients. */
     private static KafkaCluster takenOverWithJaas() {
         return KafkaCluster.named("taken-over-jaas")
-                .security(s -> s.inherited(Inherited.between("INTERNAL", 9094).jaas("old-jaas")))
+                .security(s -> s.inherited(
+                        Inherited.between("PLAINTEXT-BETWEEN_BROKERS", 9094).jaas("old-jaas")))
                 .listeners(
                         Listener.inherited("client", 9092).plainUsers(PlainUsers.jaas("old-users", "client")),
-                        Listener.scram("secure", 9095).scramSha256().certificates(Certificates.secret("old-tls")),
+                        Listener.scram("secure", 9095)
+                                .kafkaName("SASL_SSL")
+                                .scramSha256()
+                                .certificates(Certificates.secret("old-tls")),
                         Listener.mutualTls("jobs", 9096).certificates(Certificates.issuedBy("jobs-ca")));
     }
 

@@ -75,7 +75,7 @@ class SmallClusterTest {
             KafkaExporter: groups topics
             KafkaScripts: folder suffix
             KontrolAgent: app masters role
-            Listener: allowed certificates name openAccepted plainUsers port protocol scramSha256Accepted tokens
+            Listener: allowed certificates kafkaName name openAccepted plainUsers port protocol scramSha256Accepted tokens
             LocalVolumes: size
             Login: mechanism secret user
             Metadata: annotations labels

@@ -139,7 +139,7 @@ class HandWrittenTest {
                                         "{name: KAFKA_LISTENERS, value: 'PLAINTEXT://:9092,A_LONG_NAME_FOR_CLIENTS://:9093'}",
                                         "{name: KAFKA_LISTENER_SECURITY_PROTOCOL_MAP, value: 'PLAINTEXT:PLAINTEXT,A_LONG_NAME_FOR_CLIENTS:PLAINTEXT'}"),
                                 ""),
-                        "Listener.plaintext(\"alongnameforcli\", 9093)"),
+                        ".kafkaName(\"A_LONG_NAME_FOR_CLIENTS\")"),
                 arguments(
                         set(env(), "")
                                 .replace("confluentinc/cp-kafka:7.6.0", "bitnami/kafka:3.7")

@@ -200,6 +200,11 @@ class ImportTest {
     }
 
     @Test
+    void theNameOfAClassBeginsWithALetter() {
+        assertThat(Import.className("2027", "mine", "Kafka")).isEqualTo("Mine2027Kafka");
+    }
+
+    @Test
     void controllersNeedNoProtocolMap() {
         assertThat(Attempt.ofCase("no-protocol-map").source()).contains("Inherited.between(\"PLAINTEXT\", 9092))");
     }

@@ -70,6 +70,16 @@ class JaasScriptTest {
     }
 
     @Test
+    void escapesOfAPropertiesFileAreUndoneOrRefused() throws IOException, InterruptedException {
+        assertThat(ask("PLAIN", KEY + "=" + PLAIN + " \\nuser_a\\=\"x\" \\tuser_b\\=\"y\";\n", "")
+                        .options())
+                .isEqualTo(Map.of("user_a", "x", "user_b", "y"));
+        assertThat(ask("PLAIN", KEY + "=" + PLAIN + " user_a=\"p\\" + "u00e4ss\";\n", "")
+                        .text())
+                .contains("has Unicode escapes");
+    }
+
+    @Test
     void anOptionWinsOverTheSetting() throws IOException, InterruptedException {
         assertThat(ask(
                                 "PLAIN",

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.kafkak8s.Generator;
 import io.github.kafkak8s.model.KafkaCluster;
+import java.util.Locale;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -54,6 +55,48 @@ class LoginsTest {
                         "inter.broker.listener.name=SASL_PLAINTEXT\n",
                         "listener.name.sasl_plaintext.plain.sasl.jaas.config=")
                 .doesNotContain("SASLPLAINTEXT");
+    }
+
+    /** Otherwise, an old broker would tell clients nothing of a new one, and the other way round. */
+    @ParameterizedTest
+    @ValueSource(strings = {"SASL_SSL", "SSL-CLIENTS", "REPLICATION", "A_LONG_NAME_FOR_CLIENTS"})
+    void everyListenerKeepsItsNameInKafka(String name) {
+        KafkaCluster cluster = CLIENTS_ONLY
+                .replace("CLIENT:SASL_PLAINTEXT", name + ":SASL_SSL")
+                .replace("CLIENT://", name + "://")
+                .replace("INTERNAL", "PLAINTEXT_INTERNAL")
+                .run()
+                .cluster();
+        String prefix = "listener.name." + name.toLowerCase(Locale.ROOT);
+
+        assertThat(String.join("", Generator.manifests(cluster).values()))
+                .contains(
+                        "listeners=PLAINTEXT_INTERNAL://:9094," + name + "://:9092,",
+                        "inter.broker.listener.name=PLAINTEXT_INTERNAL\n",
+                        prefix + ".ssl.keystore.location=",
+                        prefix + ".plain.sasl.jaas.config=",
+                        "setting=" + prefix + ".ssl");
+    }
+
+    @Test
+    void aNewClusterGuessesNoProtocol() {
+        assertThat(CLIENTS_ONLY.replace(",CLIENT:SASL_PLAINTEXT", "").mirror().refusal())
+                .contains("does not show the protocol of the listener CLIENT");
+        assertThat(CLIENTS_ONLY
+                        .replace("CLIENT:SASL_PLAINTEXT", "client:sasl_plaintext")
+                        .mirror()
+                        .source())
+                .isEqualTo(CLIENTS_ONLY.mirror().source());
+    }
+
+    @Test
+    void certificatesNextToPasswordsAreNamed() {
+        Attempt tls = CLIENTS_ONLY.replace("CLIENT:SASL_PLAINTEXT", "CLIENT:SASL_SSL");
+
+        assertThat(with(tls, "KAFKA_LISTENER_NAME_CLIENT_SSL_CLIENT_AUTH", "required")
+                        .refusal())
+                .contains("accept=certificates:CLIENT");
+        assertThat(with(tls, "KAFKA_SSL_CLIENT_AUTH", "required").source()).isEqualTo(tls.source());
     }
 
     @Test

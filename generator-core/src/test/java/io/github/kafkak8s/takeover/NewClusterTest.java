@@ -5,6 +5,7 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import io.github.kafkak8s.Generator;
 import io.github.kafkak8s.model.companion.MirrorMaker;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -122,6 +123,53 @@ class NewClusterTest {
                 .contains(
                         "authentication: {type: scram-sha-512}\n  authorization:\n    type: simple\n",
                         "copies no ACLs for writing");
+    }
+
+    @Test
+    void copiedRecordsKeepTheirTimestamps() {
+        Attempt stamping = GOOD.replace(
+                "        - env:\n",
+                "        - env:\n          - {name: KAFKA_LOG_MESSAGE_TIMESTAMP_TYPE, value: LogAppendTime}\n");
+
+        assertThat(stamping.source()).contains("LogAppendTime");
+        for (Attempt move : List.of(
+                stamping.mirror(), Attempt.of("public/strimzi-logins-only").accept("listener:external"))) {
+            assertThat(move.source()).doesNotContain("LogAppendTime");
+            assertThat(move.run().page()).contains("Add this setting after the switch");
+        }
+    }
+
+    @Test
+    void aQuorumAcrossPoolsKeepsThreeControllers() {
+        Attempt one = Attempt.of("cases/strimzi-other-port").replace("replicas: 3", "replicas: 1");
+        String pool =
+                "apiVersion: kafka.strimzi.io/v1\nkind: KafkaNodePool\nmetadata: {name: %s, labels: {strimzi.io/cluster: orders}}\n"
+                        + "spec: {replicas: 1, roles: [controller, broker]}\n";
+
+        assertThat(one.plus(pool.formatted("b")).plus(pool.formatted("c")).source())
+                .contains("KRaft.dedicated(3)");
+    }
+
+    @Test
+    void internalTopicsOfStrimziAreNotDescribed() {
+        Attempt internal =
+                Attempt.of("strimzi").replace("  partitions: 12", "  topicName: __consumer_offsets\n  partitions: 12");
+
+        assertThat(internal.accept("listener:tls")
+                        .run()
+                        .cluster()
+                        .provisioning()
+                        .topics())
+                .isEmpty();
+    }
+
+    @Test
+    void clientsOfALoadBalancerAreNamed() {
+        assertThat(Attempt.of("bitnami-22")
+                        .replace("type: ClusterIP", "type: LoadBalancer")
+                        .mirror()
+                        .refusal())
+                .contains("accept=service:mine-kafka");
     }
 
     @Test

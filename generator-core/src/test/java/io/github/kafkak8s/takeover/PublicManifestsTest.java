@@ -23,7 +23,7 @@ class PublicManifestsTest {
                 arguments(of("jaas-file").ids("ticks", 1), """
                         .logFolder("kafka-logs-ticks-0")
                         Inherited.between("SASL_PLAINTEXT", 9092).jaas("ticks-jaas")
-                        Listener.inherited("saslplaintext", 9092)
+                        Listener.inherited("saslplaintext", 9092).kafkaName("SASL_PLAINTEXT")
                         .bootstrapService("ticks")
                         """),
                 arguments(of("plain-by-variable").ids("orders", 0, 1, 2).accept("files:orders-stores"), """
@@ -46,7 +46,7 @@ class PublicManifestsTest {
                         .clusterDomain("site.lan")
                         .set("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer")
                         .set("super.users", "User:chief;User:ANONYMOUS")
-                        Listener.inherited("saslplaintext", 9092)
+                        Listener.inherited("saslplaintext", 9092).kafkaName("SASL_PLAINTEXT")
                         """),
                 arguments(
                         of("statefulset-per-broker")
@@ -101,7 +101,7 @@ class PublicManifestsTest {
         Import.Result result = attempt.run();
 
         assertThat(attempt.source()).contains(lines.lines().toList());
-        assertThat(result.source() + result.page()).doesNotContain("\"PASSWORD\"");
+        assertThat(result.source() + result.page()).doesNotContainPattern("(?<![A-Z_])PASSWORD");
         assertThat(CompiledSource.define(folder, result.className(), result.source()))
                 .isEqualTo(result.cluster());
         assertThat(Generator.manifests(result.cluster())).isNotEmpty();

@@ -82,12 +82,12 @@ public record Inherited(
 
     /**
      * Describes the inter-broker listener of the existing installation. The listener is not encrypted, and requires a login only if you set
-     * {@link #passwords} or {@link #jaas}. If clients also use this listener, add a {@link Listener} with the same port, and the same name
-     * without underscores.
+     * {@link #passwords} or {@link #jaas}. If clients also use this listener, add a {@link Listener} with the same port and {@linkplain
+     * Listener#kafkaName name}.
      *
      * <p>Caution: if old and new brokers have no listener in common, replication between them stops, even though all pods are ready.
      *
-     * @param listener the listener's name, such as {@code INTERNAL}. Use at most 15 capital letters, digits and {@code _}.
+     * @param listener the listener's name, such as {@code INTERNAL}. Use at most 64 capital letters, digits, {@code _} and {@code -}.
      * @param port the listener's port, such as 9094
      */
     public static Inherited between(String listener, int port) {

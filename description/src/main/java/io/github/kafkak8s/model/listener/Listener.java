@@ -4,14 +4,15 @@ import io.github.kafkak8s.model.network.NetworkPeer;
 import io.github.kafkak8s.records.Copy;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 
 /**
  * A listener is a port that every broker opens for clients. Its clients log in with passwords, tokens or certificates, or not at all.
  *
- * @param name the lower-case name of the container port, of the chart values and of the client properties file. Kafka's configuration uses
- *     this name in capital letters.
+ * @param name the lower-case name of the container port, of the chart values and of the client properties file. By default, Kafka's
+ *     configuration uses this name in capital letters.
  * @param port the port number in the pods and their Services
  * @param protocol encryption and authentication of its connections
  * @param access how clients reach the brokers, which determines the addresses that brokers advertise
@@ -21,6 +22,7 @@ import java.util.Optional;
  * @param tokens the access tokens that an OAuth listener accepts
  * @param plainUsers the users that may log in with the {@code PLAIN} mechanism
  * @param scramSha256Accepted whether a SCRAM listener also accepts {@code SCRAM-SHA-256}
+ * @param kafkaName the name in Kafka's configuration; empty for {@code name} in capital letters
  * @see <a href="https://kafka.apache.org/documentation/#listener_configuration">Kafka: Listener Configuration</a>
  */
 public record Listener(
@@ -33,7 +35,8 @@ public record Listener(
         boolean openAccepted,
         Optional<Tokens> tokens,
         Optional<PlainUsers> plainUsers,
-        boolean scramSha256Accepted) {
+        boolean scramSha256Accepted,
+        Optional<String> kafkaName) {
     /**
      * The clients that may connect to a listener.
      *
@@ -56,7 +59,18 @@ public record Listener(
             Optional<Certificates> certificates,
             boolean openAccepted,
             Optional<Tokens> tokens) {
-        this(name, port, protocol, access, allowed, certificates, openAccepted, tokens, Optional.empty(), false);
+        this(
+                name,
+                port,
+                protocol,
+                access,
+                allowed,
+                certificates,
+                openAccepted,
+                tokens,
+                Optional.empty(),
+                false,
+                Optional.empty());
     }
 
     private Listener(String name, int port, SecurityProtocol protocol) {
@@ -186,6 +200,24 @@ public record Listener(
      */
     public Listener scramSha256() {
         return Copy.with(this, Listener::scramSha256Accepted, true);
+    }
+
+    /**
+     * Sets the listener's name in Kafka's configuration, for a listener of a cluster that you take over. Default: the listener's name in
+     * capital letters.
+     *
+     * <p>Caution: a broker tells clients only about brokers that have a listener with the same name. While a change of this name rolls
+     * out, clients therefore miss some brokers.
+     *
+     * @param name at most 64 capital letters, digits, {@code _} and {@code -}, such as {@code SASL_PLAINTEXT}
+     */
+    public Listener kafkaName(String name) {
+        return Copy.withPresent(this, Listener::kafkaName, name);
+    }
+
+    /** The name in Kafka's configuration. */
+    public String nameInKafka() {
+        return kafkaName.orElse(name.toUpperCase(Locale.ROOT).replace('-', '_'));
     }
 
     /**

@@ -2,6 +2,7 @@ package io.github.kafkak8s.chart.frame;
 
 import io.github.kafkak8s.layout.DataVolume;
 import io.github.kafkak8s.layout.Layout;
+import io.github.kafkak8s.model.listener.SecurityProtocol;
 import io.github.kafkak8s.model.storage.ClaimRetention;
 import java.util.stream.Stream;
 
@@ -15,7 +16,7 @@ import java.util.stream.Stream;
  * @param externalZooKeeper whether Kafka uses a ZooKeeper ensemble that the chart does not run
  * @param phases whether the chart can be a phase of a migration, which never includes combined mode
  * @param deletesClaims whether a StatefulSet deletes its claims
- * @param plainUsers whether a listener has users of SASL PLAIN
+ * @param plainUsers whether a listener has, or may have had, users of SASL PLAIN
  */
 public record FrameUpgrades(
         boolean switches,
@@ -40,6 +41,9 @@ public record FrameUpgrades(
                         .flatMap(retention -> Stream.of(retention.whenScaled(), retention.whenDeleted()))
                         .anyMatch(ClaimRetention.Policy.DELETE::equals),
                 layout.clientListeners().stream()
-                        .anyMatch(listener -> listener.plainUsers().isPresent()));
+                        .anyMatch(listener -> listener.plainUsers().isPresent()
+                                // It offers PLAIN without users, too, so no missing mechanism shows that the last ones
+                                // are gone.
+                                || listener.protocol() == SecurityProtocol.SASL_PLAINTEXT));
     }
 }

@@ -12,7 +12,6 @@ import io.github.kafkak8s.model.listener.Listener;
 import io.github.kafkak8s.model.listener.SecurityProtocol;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -20,8 +19,6 @@ import java.util.stream.Stream;
 
 /** Checks the listener and the logins that brokers keep from the installation that they replace. */
 public final class InheritedRules {
-    private static final Pattern LISTENER = Pattern.compile("[A-Z][A-Z0-9]*(_[A-Z0-9]+)*+");
-    private static final int LONGEST = 15;
     /** The characters that need no escape in the options of a login module. */
     private static final Pattern USER = Pattern.compile("[A-Za-z0-9._-]+");
 
@@ -86,10 +83,10 @@ public final class InheritedRules {
     private static void ports(Layout layout, Problems problems, Inherited inherited) {
         String name = inherited.listener();
         problems.addIf(
-                !LISTENER.matcher(name).matches() || name.length() > LONGEST,
+                !ListenerRules.isKafkaName(name),
                 ".listener",
                 "\"" + name
-                        + "\" must start with a letter and have at most 15 capital letters, digits and single \"_\","
+                        + "\" must start with a letter and have at most 64 capital letters, digits and single \"_\" or \"-\","
                         + " e.g. INTERNAL. Other names do not allow a takeover pod by pod."
                         + " Stop all pods at once instead, and remove inherited(…).");
         problems.addIf(
@@ -112,8 +109,7 @@ public final class InheritedRules {
                     inherited.controllerPort() + " is already used by the listener " + listener.name()
                             + ". Use the port in controller.quorum.voters.");
             boolean samePort = listener.port() == inherited.port();
-            boolean sameName =
-                    listener.name().equals((samePort ? name.replace("_", "") : name).toLowerCase(Locale.ROOT));
+            boolean sameName = listener.nameInKafka().equals(name);
             problems.addIf(
                     sameName != samePort,
                     name + " (port " + inherited.port() + ") and the client listener " + listener.name() + " (port "

@@ -8,6 +8,7 @@ import io.github.kafkak8s.model.listener.Access;
 import io.github.kafkak8s.model.listener.Listener;
 import io.github.kafkak8s.model.listener.SecurityProtocol;
 import io.github.kafkak8s.model.network.NetworkPeer;
+import io.github.kafkak8s.records.Spelling;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -19,8 +20,11 @@ import java.util.regex.Pattern;
 public final class ListenerRules {
     /** A port's name, a key of chart values, and a part of Kafka's keys. */
     private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9]{0,14}");
+
+    private static final Pattern KAFKA_NAME = Pattern.compile("[A-Z][A-Z0-9]*([_-][A-Z0-9]+)*+");
+    private static final int LONGEST_KAFKA_NAME = 64;
     /** Names of other ports, and of the cluster's own certificates. */
-    private static final List<String> TAKEN = List.of("controller", "metrics", "replication", TlsSecret.CLUSTER);
+    public static final List<String> TAKEN = List.of("controller", "metrics", "replication", TlsSecret.CLUSTER);
 
     /** The ports that the pods use themselves, each with its purpose after "the port". */
     public static final Map<Integer, String> TAKEN_PORTS = Map.of(
@@ -54,6 +58,7 @@ public final class ListenerRules {
                 here.add("has a name that the generator reserves. Use a different name, such as \"client\".");
             }
             here.addIf(!names.add(listener.name()), "is listed twice. Give each listener a unique name.");
+            listener.kafkaName().ifPresent(name -> kafkaName(layout, here.at(".kafkaName"), name));
             port(layout, here.at(".port"), listener, ports);
             protection(layout, here, listener);
             LoginRules.check(layout, here, listener);
@@ -74,6 +79,26 @@ public final class ListenerRules {
                     "contain client addresses, but NetworkPolicies see only the Gateway's pods."
                             + " Use the Gateway's namespace as the peer, or restrict clients at the Gateway.");
         }
+    }
+
+    static boolean isKafkaName(String name) {
+        return name.length() <= LONGEST_KAFKA_NAME && KAFKA_NAME.matcher(name).matches();
+    }
+
+    private static void kafkaName(Layout layout, Problems problems, String name) {
+        problems.addIf(
+                !isKafkaName(name),
+                Spelling.literal(name) + " must start with a letter and have at most " + LONGEST_KAFKA_NAME
+                        + " capital letters, digits and single \"_\" or \"-\", e.g. SASL_PLAINTEXT.");
+        boolean isOwn = name.matches("CONTROLLER(_TLS)?|REPLICATION_TLS")
+                || (name.equals("REPLICATION") && layout.inherited().isEmpty());
+        problems.addIf(
+                isOwn
+                        || layout.clientListeners().stream()
+                                        .filter(other -> other.nameInKafka().equals(name))
+                                        .count()
+                                > 1,
+                Spelling.literal(name) + " is already the name of another listener. Use a different name.");
     }
 
     /** Where a listener is described, as messages show it. */

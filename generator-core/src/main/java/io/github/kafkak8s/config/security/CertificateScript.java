@@ -7,6 +7,7 @@ import io.github.kafkak8s.layout.Port;
 import io.github.kafkak8s.layout.TlsSecret;
 import io.github.kafkak8s.model.listener.Listener;
 import java.util.List;
+import java.util.Locale;
 
 /**
  * {@code certificates.sh}: puts each key into one file with its certificates, and has servers read renewed ones. Kafka looks at its
@@ -70,7 +71,7 @@ public final class CertificateScript {
     /** The lines of {@code start.sh} that use it; none without certificates. */
     public static String call(PodSet podSet) {
         String script = "/bin/sh " + StartScripts.CONFIG_DIR + "/" + FILE;
-        return podSet.hasCertificates() ? script + "\n" + script + " watch &\n" : "";
+        return podSet.mountsCertificates() ? script + "\n" + script + " watch &\n" : "";
     }
 
     public static String of(PodSet podSet) {
@@ -127,7 +128,7 @@ public final class CertificateScript {
                         ofCluster ? ADMIN : "",
                         ofCluster
                                 ? own.name().replace('-', '_')
-                                : certified(podSet).get(0).name(),
+                                : certified(podSet).get(0).nameInKafka().toLowerCase(Locale.ROOT),
                         TlsConfig.SECRETS_DIR,
                         restarts ? restart(podSet) : "",
                         restarts ? "{ [ -z \"$old\" ] || ! turn || restart; continue; }" : "continue",

@@ -98,7 +98,7 @@ public final class TlsConfig {
 
     /** A public CA signs for servers, and leaves no CA in the Secret: only clients with certificates need one. */
     private static void ofListener(Map<String, String> lines, Layout layout, Listener listener) {
-        String prefix = "listener.name." + listener.name() + ".";
+        String prefix = Endpoint.of(listener).prefix();
         if (listener.certificates().isPresent()) {
             keys(lines, prefix, listener.name());
             if (listener.protocol() == SecurityProtocol.SSL) {

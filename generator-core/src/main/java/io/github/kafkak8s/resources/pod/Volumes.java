@@ -43,7 +43,7 @@ public final class Volumes {
         if (podSet.isKafka()) {
             volumes.add(of(PodVolume.emptyDir(PodNames.RUN, Size.mebibytes(16))));
         }
-        if (podSet.hasCertificates()) {
+        if (podSet.mountsCertificates()) {
             secrets(podSet).forEach(secret -> volumes.add(of(PodVolume.secret(secret.volume(), secret.name()))));
             // Kafka finds each key there in one file with its certificates. In memory, since no key may be on a disk.
             volumes.add(emptyDir(
@@ -68,7 +68,7 @@ public final class Volumes {
                 mounts.add(mount);
             }
         }
-        if (podSet.hasCertificates()) {
+        if (podSet.mountsCertificates()) {
             secrets(podSet)
                     .forEach(secret ->
                             mounts.add(mount(secret.volume(), TlsConfig.SECRETS_DIR + "/" + secret.owner(), true)));

@@ -30,9 +30,11 @@ final class Choices {
      *
      * @param accepted names of findings that somebody has accepted
      * @param description makes it once, with what is not refused yet
+     * @param wayOut what ends the message if rules refuse the description
      * @throws ImportException if there are other findings, or something that nobody can accept
      */
-    Expression<KafkaCluster> describe(Set<String> accepted, Function<Findings, Expression<KafkaCluster>> description) {
+    Expression<KafkaCluster> describe(
+            Set<String> accepted, Function<Findings, Expression<KafkaCluster>> description, String wayOut) {
         while (true) {
             Findings findings = new Findings();
             byPath.clear();
@@ -45,7 +47,7 @@ final class Choices {
             if (!leaveOut(problems)) {
                 throw new ImportException(
                         "This installation cannot be imported, because its description would be invalid:\n"
-                                + problems.stream().map(Problem::toString).collect(Collectors.joining("\n")));
+                                + problems.stream().map(Problem::toString).collect(Collectors.joining("\n")) + wayOut);
             }
         }
     }

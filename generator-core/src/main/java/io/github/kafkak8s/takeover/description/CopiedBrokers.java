@@ -41,7 +41,7 @@ public final class CopiedBrokers {
      * @throws ImportException if there are others, or something that nobody can accept
      */
     public Expression<KafkaCluster> describe(Set<String> accepted) {
-        return choices.describe(accepted, this::cluster);
+        return choices.describe(accepted, this::cluster, "");
     }
 
     private Expression<KafkaCluster> cluster(Findings findings) {
@@ -53,9 +53,9 @@ public final class CopiedBrokers {
                             + " such as a retention of seven days. Compare the description with the server.properties of a running pod.");
         }
         KafkaVersion version = Versions.next(first);
-        int old = running.brokers().stream().mapToInt(KafkaSet::replicas).sum();
+        int oldCount = running.brokers().stream().mapToInt(KafkaSet::replicas).sum();
         // One more broker is cheaper than three controllers.
-        int count = old == 2 ? 3 : old;
+        int count = oldCount == 2 ? 3 : oldCount;
         first.object().at("spec", "replicas").became(Outcome.OURS, "the new cluster has at least as many brokers");
         first.object().keep("metadata", "namespace");
         Expression<KafkaCluster> cluster = NewCluster.withQuorum(
@@ -77,6 +77,17 @@ public final class CopiedBrokers {
         PasswordOptions passwords = new PasswordOptions(first, entries, findings);
         List<OldListener> clients = listeners(first.listeners().ofClients().stream());
         clients.stream().filter(OldListener::hasPasswords).forEach(passwords::check);
+        first.listeners()
+                .bootstrapServices()
+                .filter(OutsideServices::isOutside)
+                .filter(service -> service.items("spec", "ports").stream()
+                        .anyMatch(port ->
+                                clients.stream().anyMatch(old -> !old.isOutside() && old.port() == first.target(port))))
+                .forEach(service -> findings.add(
+                        "service:" + service.name(),
+                        service,
+                        "clients outside Kubernetes bootstrap from this Service, but the new cluster is reachable only from inside."
+                                + " For outside clients, add a listener with access(…); see docs/listeners.md."));
         cluster =
                 NewCluster.withListeners(cluster, clients, first.hasAuthorizer(), findings, passwords::withPlainUsers);
         return NewCluster.withMirror(cluster, mirror(), findings);

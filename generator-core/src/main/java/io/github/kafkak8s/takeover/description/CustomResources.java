@@ -20,6 +20,7 @@ public record CustomResources(Resource resource) {
                 accepted,
                 findings -> resource.isOfStrimzi()
                         ? new StrimziResources(resource, fields, findings).describe()
-                        : new KafkaclusterResource(resource, fields, findings).describe());
+                        : new KafkaclusterResource(resource, fields, findings).describe(),
+                "");
     }
 }

@@ -105,7 +105,15 @@ record ListenerOptions(
         return Optional.empty();
     }
 
+    /** Old and new brokers tell clients of each other only if their listeners have the same name. */
     private Optional<Expression<Listener>> listener(OldListener old) {
+        return withLogins(old)
+                .map(listener -> listener.value().nameInKafka().equals(old.name())
+                        ? listener
+                        : listener.call(Listener::kafkaName, old.name()));
+    }
+
+    private Optional<Expression<Listener>> withLogins(OldListener old) {
         PasswordOptions passwords = new PasswordOptions(brokers, inherited.entries(), findings);
         passwords.check(old);
         String name = old.describedName();

@@ -38,7 +38,7 @@ public final class Obstacles {
     }
 
     /** Whether somebody has accepted that the records of a StatefulSet are on no claim, which asks for a new cluster. */
-    public static boolean areAccepted(Workloads running, Set<String> accepted) {
+    public static boolean isMoveAccepted(Workloads running, Set<String> accepted) {
         return running.sets().stream()
                 .anyMatch(set -> accepted.contains("records:" + set.name())
                         && Place.of(set).stream()
@@ -165,13 +165,9 @@ public final class Obstacles {
                         brokers.object(),
                         "the old pods authenticate to each other with " + login + " (" + mechanism
                                 + "), but the new pods support only PLAIN and SCRAM.");
-            case "SSL", "SASL_SSL" ->
+            default ->
                 found.add(brokers.object() + ": the old pods connect to each other with TLS (" + listener + " is "
                         + protocol + "). The new pods use different certificates and could not join them.");
-            default ->
-                found.add(
-                        brokers.object() + ": the input does not show the protocol of the listener " + listener
-                                + ". To take it over, look up listener.security.protocol.map in a pod, and add it to the input.");
         }
     }
 

@@ -1,5 +1,6 @@
 package io.github.kafkak8s.takeover.description;
 
+import io.github.kafkak8s.check.network.ListenerRules;
 import io.github.kafkak8s.takeover.input.ClusterDomain;
 import io.github.kafkak8s.takeover.input.Field;
 import io.github.kafkak8s.takeover.input.KafkaListeners;
@@ -49,9 +50,13 @@ record OldListener(
                 port,
                 tls,
                 sasl ? listeners.mechanisms(name) : List.of(),
+                // With SASL, Kafka asks only if the listener's own setting says so.
                 tls
-                        && !sasl
-                        && listeners.setting(name, "ssl.client.auth").orElse("").equals("required"),
+                        && (sasl
+                                        ? brokers.setting(KafkaListeners.prefix(name) + "ssl.client.auth")
+                                        : listeners.setting(name, "ssl.client.auth"))
+                                .orElse("")
+                                .equalsIgnoreCase("required"),
                 toEachPod || listeners.isAdvertisedOutside(name),
                 address(brokers, port, tls));
     }
@@ -74,10 +79,13 @@ record OldListener(
         return (tls ? pod.or(() -> service) : service.or(() -> pod)).orElse(brokers.name() + domain + port);
     }
 
-    /** Its name in a description, which is also that of a port. Clients do not see it. */
+    /** Its name in a description, which is also that of a port. */
     String describedName() {
-        String letters = name.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]|^[^a-z]+", "");
-        return letters.substring(0, Math.min(letters.length(), 15));
+        String letters =
+                name.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]", "").replaceFirst("^[0-9]+", "");
+        // Long names often differ only at their end, as in PLAINTEXT_INTERNAL and PLAINTEXT_INTERNET.
+        String own = letters.length() <= 15 ? letters : letters.substring(0, 10) + port;
+        return own.isEmpty() || ListenerRules.TAKEN.contains(own) ? "clients" + port : own;
     }
 
     boolean hasPasswords() {

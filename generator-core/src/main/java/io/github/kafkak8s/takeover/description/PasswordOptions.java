@@ -24,6 +24,13 @@ record PasswordOptions(KafkaSet brokers, JaasEntries entries, Findings findings)
                     "clients can log in to the listener " + old.name() + " with " + String.join(" and ", others)
                             + ", which import does not carry over. For tokens, add Listener.oauth yourself; see docs/listeners.md.");
         }
+        if (old.hasPasswords() && old.asksForCertificate()) {
+            findings.add(
+                    "certificates:" + old.name(),
+                    old.field(),
+                    "clients of the listener " + old.name()
+                            + " need a certificate in addition to their password, but the new brokers ask only for the password.");
+        }
         brokers.settings().forEach((key, field) -> {
             if (old.hasPasswords()
                     && key.matches(Pattern.quote(KafkaListeners.prefix(old.name()))

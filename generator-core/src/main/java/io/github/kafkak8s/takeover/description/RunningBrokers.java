@@ -52,7 +52,7 @@ public final class RunningBrokers {
      * @throws ImportException if there are others, or something that nobody can accept
      */
     public Expression<KafkaCluster> describe(Set<String> accepted) {
-        return choices.describe(accepted, this::cluster);
+        return choices.describe(accepted, this::cluster, "\n" + Obstacles.WAY_OUT);
     }
 
     private Expression<KafkaCluster> cluster(Findings findings) {

@@ -18,7 +18,7 @@ public final class RunningTopics {
 
     /** All but the internal ones. No setting is left out because a rule refuses it: the Job would then remove it from the topic. */
     public static List<Expression<Topic>> of(List<RunningTopic> topics) {
-        boolean isMirrored = topics.stream().anyMatch(topic -> topic.name().startsWith("mm2-"));
+        boolean isMirrored = topics.stream().anyMatch(topic -> topic.name().matches("mm2-.*\\.internal"));
         return topics.stream()
                 .filter(topic -> !(isMirrored && topic.name().equals("heartbeats")))
                 .filter(topic -> !INTERNAL.matcher(topic.name()).matches())

@@ -31,7 +31,7 @@ record SettingOptions(KafkaVersion version, Choices choices, Findings findings) 
                     + "|zookeeper\\.connection\\.timeout\\.ms|confluent\\..*");
 
     /** What ties brokers to older brokers or to ZooKeeper. */
-    static final Pattern OF_OLD_CLUSTER = Pattern.compile(
+    private static final Pattern OF_OLD_CLUSTER = Pattern.compile(
             "inter\\.broker\\.protocol\\.version|log\\.message\\.format\\.version|zookeeper\\..*|reserved\\.broker\\.max\\.id");
 
     /** For topics that are made from now on; others have their replicas already. */
@@ -80,15 +80,30 @@ record SettingOptions(KafkaVersion version, Choices choices, Findings findings) 
         return settings;
     }
 
-    /** Those of a new cluster, which shares neither metadata nor older brokers with the old one. */
+    /** Those of a new cluster that copies the records. */
     SortedMap<String, String> ofNewCluster(KafkaSet set) {
         SortedMap<String, Field> kept = new TreeMap<>(set.settings());
         set.settings().forEach((key, field) -> {
-            if (OF_OLD_CLUSTER.matcher(key).matches()) {
-                kept.remove(key).became(Outcome.OURS, "the new cluster has its own value");
+            if (isWithheld(key, field)) {
+                kept.remove(key);
             }
         });
         return of(new KafkaSet(set.objects(), set.object(), set.container(), kept), "brokers", Map.of());
+    }
+
+    /** Whether a new cluster must not have a setting of the old one, which then gets the reason. */
+    static boolean isWithheld(String key, Field field) {
+        if (key.startsWith("log.message.timestamp.")) {
+            field.became(
+                    Outcome.LEFT,
+                    "brokers would replace or refuse the timestamps of copied records. Add this setting after the switch");
+            return true;
+        }
+        boolean isOfOld = OF_OLD_CLUSTER.matcher(key).matches();
+        if (isOfOld) {
+            field.became(Outcome.OURS, "a new cluster shares neither metadata nor older brokers with the old one");
+        }
+        return isOfOld;
     }
 
     /** @param inherited those of all brokers, which a pool need not repeat */

@@ -16,27 +16,32 @@ import io.github.kafkak8s.takeover.input.Installations.Resource;
 import io.github.kafkak8s.takeover.input.Outcome;
 import io.github.kafkak8s.takeover.java.Expression;
 import java.util.List;
-import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A {@code Kafka} of Strimzi, with its pools and topics. */
 record StrimziResources(Resource resource, ResourceFields fields, Findings findings) {
     Expression<KafkaCluster> describe() {
-        Map<Boolean, List<Field>> pools =
-                pools().stream().collect(Collectors.partitioningBy(StrimziResources::isOfControllers));
-        List<Field> ofBrokers = pools.get(false);
+        List<Field> pools = pools();
+        List<Field> ofBrokers =
+                pools.stream().filter(pool -> !isOfControllers(pool)).toList();
         // Before there were pools, the cluster had their fields.
         Expression<Brokers> first =
                 brokers(ofBrokers.isEmpty() ? kafka() : ofBrokers.get(0).at("spec"), "brokers", 0);
         Expression<KafkaCluster> cluster =
                 ResourceFields.named(resource).call(KafkaCluster::version, Versions.of(kafka().at("version")));
-        cluster = pools.get(true).isEmpty()
-                ? NewCluster.withQuorum(cluster, first.value().count())
-                : cluster.with(
-                        KafkaCluster::coordination, controllers(pools.get(true), 100 * Math.max(1, ofBrokers.size())));
+        int firstController = 100 * Math.max(1, ofBrokers.size());
+        if (pools.size() > ofBrokers.size()) {
+            cluster = cluster.with(KafkaCluster::coordination, controllers(pools, firstController));
+        } else if (pools.size() > 1) {
+            // Pools of brokers cannot share a quorum here.
+            pools.forEach(pool ->
+                    pool.at("spec", "roles").became(Outcome.OURS, "the new cluster has three controllers of its own"));
+            cluster = cluster.with(KafkaCluster::coordination, Expression.of(KRaft::dedicated, 3));
+        } else {
+            cluster = NewCluster.withQuorum(cluster, first.value().count());
+        }
         cluster = cluster.because(
                         kafka().at("rack").isPresent()
                                 ? "The old brokers have racks. To keep them, add rack(…); see docs/scheduling.md."
@@ -57,7 +62,10 @@ record StrimziResources(Resource resource, ResourceFields fields, Findings findi
                 .addTo(cluster)
                 .withAll(
                         KafkaCluster::topics,
-                        ofCluster("KafkaTopic").map(StrimziResources::topic).toList(),
+                        ofCluster("KafkaTopic")
+                                .filter(StrimziResources::isOfUsers)
+                                .map(StrimziResources::topic)
+                                .toList(),
                         Topic[]::new);
     }
 
@@ -96,10 +104,16 @@ record StrimziResources(Resource resource, ResourceFields fields, Findings findi
     /** One pool for each zone makes one quorum here. */
     private Expression<KRaft.Dedicated> controllers(List<Field> pools, int firstNodeId) {
         int all = pools.stream()
+                .filter(pool -> pool.items("spec", "roles").stream()
+                        .anyMatch(role -> role.text().equals("controller")))
                 .mapToInt(pool ->
                         ResourceFields.number(pool.at("spec", "replicas")).orElse(3))
                 .sum();
-        Field pool = pools.get(0).at("spec");
+        Field pool = pools.stream()
+                .filter(StrimziResources::isOfControllers)
+                .findFirst()
+                .orElseThrow()
+                .at("spec");
         Expression<KRaft.Dedicated> controllers = Expression.of(KRaft::dedicated, all % 2 == 0 ? all + 1 : all);
         return pods(controllers, pool, "coordination")
                 .call(KRaft.Dedicated::firstNodeId, firstNodeId)
@@ -124,6 +138,15 @@ record StrimziResources(Resource resource, ResourceFields fields, Findings findi
         return pool.at(key).isPresent() ? pool.at(key) : kafka().at(key);
     }
 
+    /** Older Topic Operators write a resource for each topic of Kafka and of Strimzi, too. */
+    private static boolean isOfUsers(Field topic) {
+        boolean isInternal = topic.text("spec", "topicName").matches("__.*|strimzi\\.cruisecontrol\\..*");
+        if (isInternal) {
+            topic.became(Outcome.OURS, "an internal topic of Kafka or Strimzi");
+        }
+        return !isInternal;
+    }
+
     private static Expression<Topic> topic(Field topic) {
         Field name = topic.at("spec", "topicName");
         return ResourceFields.topic(
@@ -138,9 +161,7 @@ record StrimziResources(Resource resource, ResourceFields fields, Findings findi
     private SortedMap<String, String> settings(Field config) {
         SortedMap<String, String> settings = new TreeMap<>();
         config.entries().forEach((key, value) -> {
-            if (SettingOptions.OF_OLD_CLUSTER.matcher(key).matches()) {
-                value.became(Outcome.OURS, "a new cluster has no older brokers to stay compatible with");
-            } else {
+            if (!SettingOptions.isWithheld(key, value)) {
                 fields.setting(settings, value, key);
             }
         });

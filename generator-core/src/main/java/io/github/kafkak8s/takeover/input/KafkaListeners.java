@@ -48,8 +48,7 @@ public record KafkaListeners(KafkaSet set) {
 
     /** The protocol of a listener, in Kafka's words. */
     public String protocol(String listener) {
-        return Stream.of(
-                        set.setting("listener.security.protocol.map").orElse("").split(",", -1))
+        return Stream.of(names("listener.security.protocol.map").orElse("").split(",", -1))
                 .map(String::strip)
                 .filter(entry -> entry.startsWith(listener + ":"))
                 .map(entry -> entry.substring(listener.length() + 1))
@@ -103,6 +102,16 @@ public record KafkaListeners(KafkaSet set) {
                 .toList();
     }
 
+    /** Kafka reads the names of listeners and protocols in any case. */
+    private Optional<String> names(String key) {
+        return set.setting(key).map(value -> value.toUpperCase(Locale.ROOT).replace(" ", ""));
+    }
+
+    /** Whether the input shows the protocol of a listener. */
+    public boolean showsProtocol(String listener) {
+        return protocol(listener).matches("(SASL_)?(PLAINTEXT|SSL)");
+    }
+
     private boolean isForOtherPods(String listener) {
         return !isAdvertisedOutside(listener)
                 && ListenerAddress.all(set.setting("advertised.listeners").orElse(""))
@@ -112,14 +121,14 @@ public record KafkaListeners(KafkaSet set) {
 
     /** The one between brokers. */
     public String betweenBrokers() {
-        return set.setting("inter.broker.listener.name")
-                .or(() -> set.setting("security.inter.broker.protocol"))
+        return names("inter.broker.listener.name")
+                .or(() -> names("security.inter.broker.protocol"))
                 .orElse("PLAINTEXT");
     }
 
     /** Those of controllers. */
     public List<String> ofControllers() {
-        return set.setting("controller.listener.names")
+        return names("controller.listener.names")
                 .map(names -> List.of(names.split(" *, *")))
                 .orElse(List.of());
     }

@@ -1,5 +1,6 @@
 package io.github.kafkak8s.takeover.input;
 
+import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -7,7 +8,7 @@ import java.util.stream.Stream;
 /**
  * An entry of {@code listeners} or {@code advertised.listeners}: {@code NAME://HOST:PORT}.
  *
- * @param listener its name
+ * @param listener its name, in capital letters as Kafka compares it
  * @param host empty for all addresses of the pod
  * @param port a number, or what a script computes it from
  */
@@ -19,6 +20,7 @@ public record ListenerAddress(String listener, String host, String port) {
         return Stream.of(setting.split(",", -1))
                 .map(ENTRY::matcher)
                 .filter(Matcher::matches)
-                .map(entry -> new ListenerAddress(entry.group(1), entry.group(2), entry.group(3)));
+                .map(entry ->
+                        new ListenerAddress(entry.group(1).toUpperCase(Locale.ROOT), entry.group(2), entry.group(3)));
     }
 }

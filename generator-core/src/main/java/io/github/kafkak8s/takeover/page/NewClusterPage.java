@@ -205,6 +205,7 @@ public final class NewClusterPage {
 
                 - Remove `MirrorMaker` from the description, run `generate`, and apply the result. Without pruning, also run
                   `kubectl delete deployment,configmap,networkpolicy -n %3$s %1$s`.
+                - If the tables below say to add a setting after the switch, add that setting to the description.
                 - Once the clients work, delete the old cluster. Keep every Secret that the description refers to.
                 """.formatted(
                         Names.companion(cluster, mirror.name()),

@@ -27,7 +27,17 @@ first_entry() {
 # Joins continued lines, and undoes the escapes of a properties file. The last line with the key counts.
 from_settings() {
   tr -d '\r' <"$settings" | sed -e :more -e '/\\$/{N;s/\\\n[[:space:]]*//;b more' -e '}' |
-    grep "^[[:space:]]*${key}[[:space:]=:]" | tail -n 1 | sed 's/\\\(.\)/\1/g'
+    grep "^[[:space:]]*${key}[[:space:]=:]" | tail -n 1 | awk '{
+    for (i = 1; i <= length($0); i++) {
+      one = substr($0, i, 1)
+      if (one == "\\") {
+        one = substr($0, ++i, 1)
+        if (one ~ /[fnrt]/) one = " "
+        else if (one == "u") one = "\\u"
+      }
+      printf "%s", one
+    }
+  } END { print "" }'
 }
 
 # Drops comments, but not what looks like one inside a password.
@@ -58,6 +68,7 @@ entry=$(printf '%s\n' "$arguments" | grep -F "$key=" | tail -n 1 | first_entry)
 
 case $entry in
   '') echo "Neither $key nor the section KafkaServer of a JAAS file has a $module." >&2; exit 1 ;;
+  *\\u[0-9a-fA-F]*) echo "The JAAS entry for $1 has Unicode escapes. Write it into the Secret yourself, with the characters." >&2; exit 1 ;;
   *\$\{*\}*) echo "The JAAS entry for $1 refers to variables or files. Write it into the Secret yourself, with their values." >&2; exit 1 ;;
 esac
 printf '%s' "$entry"

@@ -41,7 +41,7 @@ class InheritedRulesTest {
         return Stream.of(
                 arguments(
                         taken(Inherited.between("internal", 9094)),
-                        "security.inherited.listener: \"internal\" must start with a letter and have at most 15"),
+                        "security.inherited.listener: \"internal\" must start with a letter and have at most 64"),
                 arguments(
                         taken(Inherited.between("METRICS", 9094)),
                         "\"METRICS\" is a name that the generator reserves."),

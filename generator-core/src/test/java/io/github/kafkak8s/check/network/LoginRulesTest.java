@@ -55,6 +55,16 @@ class LoginRulesTest {
                 .jwks("https://a.example/keys")
                 .audience("kafka");
         return Stream.of(
+                arguments(
+                        secured(SCRAM.kafkaName("a b")),
+                        "listeners[client].kafkaName: \"a b\" must start with a letter"),
+                arguments(
+                        secured(SCRAM.kafkaName("CONTROLLER")),
+                        "\"CONTROLLER\" is already the name of another listener."),
+                arguments(
+                        secured(SCRAM)
+                                .listeners(SCRAM, Listener.scram("other", 9095).kafkaName("CLIENT")),
+                        "\"CLIENT\" is already the name of another listener."),
                 arguments(secured(Listener.plaintext("client", 9092).plainUsers(LISTED)), onlyFor),
                 arguments(secured(Listener.mutualTls("client", 9092).plainUsers(LISTED)), onlyFor),
                 arguments(secured(Listener.oauth("client", 9092, tokens).plainUsers(ENTRY)), onlyFor),
