@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.kafkak8s.model.provisioning.Topic;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
@@ -30,6 +31,27 @@ class PlainUsersIT extends HandWrittenLife {
 
     @Test
     @Order(2)
+    @DisplayName("back from a pod that cannot start")
+    void theWayBackReplacesAPodThatIsNotReady(Records records) {
+        project.render("wrong", project.cluster().clusterId("AAAAAAAAAAAAAAAAAAAAAA"));
+        // Kubernetes' default, with which a StatefulSet waits for such a pod. The first start of a quorum needs the
+        // other policy.
+        shell.run("sed -i.bak s/Parallel/OrderedReady/ takeover/mine/before.yaml");
+        try (RunningApplication application = new RunningApplication(client, login("shop"))) {
+            shell.run(project.section(2).replace("deploy/", "wrong/").replaceAll("(?m)^kubectl (wait|rollout).*$", ""));
+            Waits.await("a new pod that fails", Duration.ofMinutes(3))
+                    .untilAsserted(() -> assertThat(shell.run("kubectl get pods -n " + namespace
+                                    + " -o 'jsonpath={..containerStatuses..restartCount}'"))
+                            .containsPattern("[1-9]"));
+            shell.run(project.section(3));
+            records.checkAtLeastOnce(application.end());
+        }
+
+        assertThat(command()).contains("/settings/").doesNotContain("start.sh");
+    }
+
+    @Test
+    @Order(3)
     @DisplayName("taken over")
     void theStepsTakeItOver(Records records) {
         follow(2, records);
@@ -39,7 +61,7 @@ class PlainUsersIT extends HandWrittenLife {
     }
 
     @Test
-    @Order(3)
+    @Order(4)
     @DisplayName("topics as code")
     void importedTopicsAreAsTheyRun() {
         List<Topic> topics = project.importTopics();
@@ -57,7 +79,7 @@ class PlainUsersIT extends HandWrittenLife {
     }
 
     @Test
-    @Order(4)
+    @Order(5)
     @DisplayName("the way back")
     void thereIsAWayBack(Records records) {
         follow(3, records);

@@ -5,6 +5,7 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import com.example.kafka.MineKafka;
 import io.github.kafkak8s.Generator;
+import io.github.kafkak8s.layout.PruneAnnotations;
 import io.github.kafkak8s.model.KafkaCluster;
 import io.github.kafkak8s.yaml.Yaml;
 import java.io.IOException;
@@ -169,6 +170,10 @@ class ImportTest {
                         "\"partition\":3",
                         "kubectl wait pods -n kafka mine-kafka-0 mine-kafka-1 --for",
                         "--cascade=orphan");
+        // The old StatefulSet would wait for ever for a new pod that cannot start.
+        assertThat(back)
+                .containsSubsequence(
+                        "--cascade=orphan", "--timeout=0 2>/dev/null || kubectl delete pod", "helm rollback");
         // Helm would leave our label in the selector, which no old pod has.
         assertThat(back)
                 .contains("kubectl set selector -n kafka service mine-kafka app.kubernetes.io/component=kafka,");
@@ -202,6 +207,30 @@ class ImportTest {
     @Test
     void theNameOfAClassBeginsWithALetter() {
         assertThat(Import.className("2027", "mine", "Kafka")).isEqualTo("Mine2027Kafka");
+    }
+
+    @Test
+    void thePageNamesAConfigMapThatIsOverwrittenAndTheDowntimeOfOneBroker() {
+        Attempt own = Attempt.ofCase("one-user");
+
+        assertThat(own.run().page()).doesNotContain("overwrites yours", "Kafka is down");
+        assertThat(own.replace("kafka-conf\n", "kafka-config\n")
+                        .replace("replicas: 3", "replicas: 1")
+                        .run()
+                        .page())
+                .contains("The new ConfigMap `kafka-config` overwrites yours", "Kafka is down");
+    }
+
+    @Test
+    void settingsOfListenersThatAreLeftSaySo() {
+        Attempt limited = Attempt.ofCase("good").replace("        - env:\n", """
+                        - env:
+                          - {name: KAFKA_SSL_CIPHER_SUITES, value: TLS_AES_256_GCM_SHA384}
+                          - {name: KAFKA_LISTENER_NAME_INTERNAL_MAX_CONNECTIONS, value: "50"}
+                """);
+
+        assertThat(limited.run().page())
+                .contains("_CIPHER_SUITES]` | not carried over", "_MAX_CONNECTIONS]` | not carried over");
     }
 
     @Test
@@ -347,7 +376,10 @@ class ImportTest {
                         object -> assertThat(((Map<?, ?>) object).get("kind")).isIn("StatefulSet", "Service"))
                 .noneSatisfy(object -> assertThat(object.toString()).contains("zookeeper:3.8.0"));
         assertThat(files.get("takeover/mine/TAKEOVER.md"))
-                .contains("-f takeover/mine/before.yaml", "\"whenDeleted\":\"Retain\"")
+                .contains(
+                        "--overwrite -f takeover/mine/before.yaml " + PruneAnnotations.NEVER,
+                        "**Keep ZooKeeper**",
+                        "\"whenDeleted\":\"Retain\"")
                 .doesNotContain("helm upgrade");
         assertThat(Source.BITNAMI_22.read().page())
                 .contains(

@@ -118,7 +118,7 @@ class LoginsTest {
                         "Listener.scram(\"client\", 9092).scramSha256()"
                                 + ".certificates(Certificates.secret(\"kafka-client-certificate\")).plainUsers(PlainUsers.jaas(\"kafka-users\", \"jaas\"))");
         assertThat(tls.run().page())
-                .containsSubsequence("kubectl get secret -n demo kafka-client-certificate", "## 2.");
+                .containsSubsequence("kubectl get secret -n demo kafka-client-certificate", "openssl x509", "## 2.");
         assertThat(Generator.manifests(tls.run().cluster())).isNotEmpty();
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import io.github.kafkak8s.Generator;
+import io.github.kafkak8s.model.KafkaVersion;
 import io.github.kafkak8s.model.companion.MirrorMaker;
 import java.util.List;
 import java.util.stream.Stream;
@@ -170,6 +171,26 @@ class NewClusterTest {
                         .mirror()
                         .refusal())
                 .contains("accept=service:mine-kafka");
+    }
+
+    @Test
+    void strimziLosesNoRetentionOrDiskWithoutAWord() {
+        Attempt strimzi = Attempt.of("strimzi").accept("listener:tls");
+
+        assertThat(strimzi.replace("log.retention.hours: 72", "log.retention.ms: 3.1536e+10")
+                        .refusal())
+                .contains("accept=setting:log.retention.ms");
+        assertThat(strimzi.replace("100Gi", "1e12").refusal()).contains("only 10Gi", "accept=storage:shop");
+        assertThat(strimzi.replace("4.1.1", "9.5.0").run().cluster().version())
+                .isEqualTo(KafkaVersion.NEWEST.get(KafkaVersion.NEWEST.size() - 1));
+    }
+
+    @Test
+    void noOldServiceSelectsTheNewBrokers() {
+        assertThat(GOOD.replace("app: kafka", "app.kubernetes.io/name: kafka")
+                        .mirror()
+                        .refusal())
+                .contains("also selects the new brokers", "accept=selector:kafka-headless,selector:kafka");
     }
 
     @Test

@@ -65,7 +65,7 @@ class TopicImportTest {
     @Test
     void aDamagedHeadingGivesNoTopicTheSettingsOfTheNext() {
         String damaged = "Dynamic configs for topic bills are:\n"
-                + CONFIGS.replace("topic orders", "topic ?").replace("topic bills", "topic other");
+                + CONFIGS.replace("topic orders", "topic ?").replace("topic bills", "topic __consumer_offsets");
 
         assertThat(read(damaged + TOPICS)).isEqualTo(read(TOPICS));
     }
@@ -136,6 +136,10 @@ class TopicImportTest {
     @Test
     void whatIsNoListOfTopicsIsRefused() {
         assertThatThrownBy(() -> read("orders\nbills\n")).hasMessageContaining("describes no topic");
+        assertThatThrownBy(() -> read(TOPICS.replace("retention.ms=-1", "retention.ms=6048\n00000")))
+                .hasMessageContaining("may be wrapped");
+        assertThatThrownBy(() -> read(CONFIGS + TOPICS.replace("Topic: bills\tTopicId", "bills\tTopicId")))
+                .hasMessageContaining("mentions the topic bills");
         assertThatThrownBy(() -> read(TOPICS + TOPICS)).hasMessageContaining("lists the topic orders twice");
         assertThatThrownBy(() -> read(TOPICS.replace("PartitionCount: 2", "PartitionCount: 3")))
                 .hasMessageContaining("2 of the 3 partitions of orders");

@@ -1,11 +1,14 @@
 package io.github.kafkak8s.takeover.description;
 
+import io.github.kafkak8s.layout.Labels;
+import io.github.kafkak8s.layout.Layout;
 import io.github.kafkak8s.model.Brokers;
 import io.github.kafkak8s.model.KafkaCluster;
 import io.github.kafkak8s.model.KafkaVersion;
 import io.github.kafkak8s.model.companion.MirrorMaker;
 import io.github.kafkak8s.model.network.Networking;
 import io.github.kafkak8s.takeover.input.ClusterDomain;
+import io.github.kafkak8s.takeover.input.Field;
 import io.github.kafkak8s.takeover.input.ImportException;
 import io.github.kafkak8s.takeover.input.Installations.Workloads;
 import io.github.kafkak8s.takeover.input.JaasEntries;
@@ -15,6 +18,7 @@ import io.github.kafkak8s.takeover.input.Outcome;
 import io.github.kafkak8s.takeover.input.OutsideServices;
 import io.github.kafkak8s.takeover.java.Expression;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -90,7 +94,24 @@ public final class CopiedBrokers {
                                 + " For outside clients, add a listener with access(…); see docs/listeners.md."));
         cluster =
                 NewCluster.withListeners(cluster, clients, first.hasAuthorizer(), findings, passwords::withPlainUsers);
+        selectors(cluster.value(), findings);
         return NewCluster.withMirror(cluster, mirror(), findings);
+    }
+
+    /** A selector such as {@code app.kubernetes.io/name: kafka} fits the pods of both clusters. */
+    private void selectors(KafkaCluster cluster, Findings findings) {
+        Map<String, String> labels = Labels.ofPods(Layout.of(cluster).brokers());
+        running.objects().ofKind("Service").filter(first::isSelectedBy).forEach(service -> {
+            Field selector = service.at("spec", "selector");
+            if (selector.entries().keySet().stream()
+                    .allMatch(key -> selector.text(key).equals(labels.get(key)))) {
+                findings.add(
+                        "selector:" + service.name(),
+                        selector,
+                        "also selects the new brokers, so clients would reach either cluster. Add a label that only the old pods have to"
+                                + " this selector, and export the objects again. Or change namespace(…) in the description before you apply it.");
+            }
+        });
     }
 
     private Optional<Expression<MirrorMaker>> mirror() {

@@ -58,7 +58,8 @@ record PasswordOptions(KafkaSet brokers, JaasEntries entries, Findings findings)
         }
         String key = old.describedName() + "-users";
         entries.copy(key, brokers, old.name(), "PLAIN");
-        return listener.with(Listener::plainUsers, Expression.of(PlainUsers::jaas, entries.secret(), key));
+        return listener.because("TAKEOVER.md copies the PLAIN users into this Secret.")
+                .with(Listener::plainUsers, Expression.of(PlainUsers::jaas, entries.secret(), key));
     }
 
     /** A listener with TLS that accepts the same kinds of SCRAM. */

@@ -41,8 +41,13 @@ record ResourceFields(Choices choices) {
             // What brokers have by default, and ours do not: with two copies, one may be away.
             config.put(SettingOptions.MIN_INSYNC, "1");
         }
-        field.entries("config")
-                .forEach((key, value) -> config.put(key, value.keep().text()));
+        field.entries("config").forEach((key, value) -> {
+            if (key.equals("message.format.version")) {
+                value.became(Outcome.OURS, "the new cluster writes the current format");
+            } else {
+                config.put(key, value.keep().text());
+            }
+        });
         for (Map.Entry<String, String> setting : config.entrySet()) {
             topic = topic.call(Topic::config, setting.getKey(), setting.getValue());
         }

@@ -30,6 +30,12 @@ record SettingOptions(KafkaVersion version, Choices choices, Findings findings) 
                     + "|(node|broker)\\.id|broker\\.id\\.generation\\.enable|(metadata\\.)?log\\.dirs?|logs\\.dir|zookeeper\\.connect|sasl\\..*|ssl\\..*"
                     + "|zookeeper\\.connection\\.timeout\\.ms|confluent\\..*");
 
+    /** Settings of listeners, which may have passwords. A description says only those for logins and certificates, in its own way. */
+    private static final Pattern OF_CONNECTIONS = Pattern.compile("(listener\\.name|sasl|ssl)\\..*");
+
+    private static final Pattern OF_LOGINS = Pattern.compile(
+            ".*(jaas\\.config|sasl\\.(enabled\\.mechanisms|mechanism\\..*)|ssl\\.((key|trust)store\\..*|key\\..*|client\\.auth))");
+
     /** What ties brokers to older brokers or to ZooKeeper. */
     private static final Pattern OF_OLD_CLUSTER = Pattern.compile(
             "inter\\.broker\\.protocol\\.version|log\\.message\\.format\\.version|zookeeper\\..*|reserved\\.broker\\.max\\.id");
@@ -114,7 +120,11 @@ record SettingOptions(KafkaVersion version, Choices choices, Findings findings) 
             String key = setting.getKey();
             Field field = setting.getValue();
             String value = set.expanded(KafkaSettings.value(field));
-            if (DERIVED.matcher(key).matches()) {
+            if (OF_CONNECTIONS.matcher(key).matches() && !OF_LOGINS.matcher(key).matches()) {
+                field.otherwise(
+                        Outcome.LEFT,
+                        "if you still need this setting, add it with config(…); see docs/configuration.md");
+            } else if (DERIVED.matcher(key).matches()) {
                 field.otherwise(Outcome.OURS, "derived from the description");
             } else if (REPLICATION.matcher(key).matches()) {
                 field.became(Outcome.OURS, "new topics get three replicas if there are enough brokers");
@@ -172,7 +182,7 @@ record SettingOptions(KafkaVersion version, Choices choices, Findings findings) 
     }
 
     /** Without some settings, Kafka deletes records, or lets everybody in. */
-    private void leave(String key, Field field, String reason) {
+    void leave(String key, Field field, String reason) {
         boolean isIgnored = key.startsWith("log.") && find(key).isEmpty();
         if (PRECIOUS.matcher(key).matches() && !isIgnored) {
             findings.add("setting:" + key, field, reason);

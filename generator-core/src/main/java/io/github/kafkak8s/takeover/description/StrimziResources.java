@@ -3,6 +3,7 @@ package io.github.kafkak8s.takeover.description;
 import io.github.kafkak8s.model.Brokers;
 import io.github.kafkak8s.model.KRaft;
 import io.github.kafkak8s.model.KafkaCluster;
+import io.github.kafkak8s.model.KafkaVersion;
 import io.github.kafkak8s.model.PodGroup;
 import io.github.kafkak8s.model.provisioning.Topic;
 import io.github.kafkak8s.model.storage.Claim;
@@ -16,6 +17,7 @@ import io.github.kafkak8s.takeover.input.Installations.Resource;
 import io.github.kafkak8s.takeover.input.Outcome;
 import io.github.kafkak8s.takeover.java.Expression;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -46,7 +48,10 @@ record StrimziResources(Resource resource, ResourceFields fields, Findings findi
                         kafka().at("rack").isPresent()
                                 ? "The old brokers have racks. To keep them, add rack(…); see docs/scheduling.md."
                                 : "")
-                .with(KafkaCluster::brokers, SettingOptions.write(settings(kafka().at("config")), first));
+                .with(
+                        KafkaCluster::brokers,
+                        SettingOptions.write(
+                                settings(kafka().at("config"), cluster.value().version()), first));
         for (int i = 1; i < ofBrokers.size(); i++) {
             Field pool = ofBrokers.get(i);
             String own = pool.keep("metadata", "name").text();
@@ -158,11 +163,18 @@ record StrimziResources(Resource resource, ResourceFields fields, Findings findi
     }
 
     /** Those of all brokers: pools have them, too. */
-    private SortedMap<String, String> settings(Field config) {
+    private SortedMap<String, String> settings(Field config, KafkaVersion version) {
+        SettingOptions options = new SettingOptions(version, fields.choices(), findings);
         SortedMap<String, String> settings = new TreeMap<>();
         config.entries().forEach((key, value) -> {
             if (!SettingOptions.isWithheld(key, value)) {
                 fields.setting(settings, value, key);
+                boolean isOverridden = key.matches("log\\.retention\\.(hours|minutes)")
+                        && config.at("log.retention.ms").isPresent();
+                fields.choices()
+                        .reason(value)
+                        .filter(reason -> !isOverridden)
+                        .ifPresent(reason -> options.leave(key, value, reason));
             }
         });
         return settings;
@@ -185,9 +197,13 @@ record StrimziResources(Resource resource, ResourceFields fields, Findings findi
         if (volume.keep("type").text().equals("ephemeral")) {
             return Expression.of(Storage::emptyDir);
         }
-        return Expression.of(
-                        Storage::claim,
-                        fields.choices().take(volume.at("size"), path, Size::of).orElse(Size.gibibytes(10)))
+        Field size = volume.at("size");
+        Optional<Size> said = fields.choices().take(size, path, Size::of);
+        fields.choices()
+                .reason(size)
+                .ifPresent(reason -> findings.add(
+                        "storage:" + resource.name(), size, reason + ". The new volumes would have only 10Gi."));
+        return Expression.of(Storage::claim, said.orElse(Size.gibibytes(10)))
                 .callIfPresent(Claim::storageClass, volume.keep("class").given());
     }
 }

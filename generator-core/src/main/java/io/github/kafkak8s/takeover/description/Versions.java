@@ -54,8 +54,8 @@ final class Versions {
         } catch (IllegalArgumentException e) {
             version.became(
                     Outcome.OURS,
-                    "the new cluster starts empty, with the oldest Kafka version that kafka-k8s supports");
-            return ALL.get(0);
+                    "the new cluster starts empty, with the nearest Kafka version that kafka-k8s supports");
+            return version.text().matches("[0-3][.].*") ? ALL.get(0) : NEWEST;
         }
     }
 }

@@ -10,6 +10,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The topics of a running cluster, as {@code kafka-topics --describe} prints them. That tool also lists settings that topics only inherit
@@ -37,6 +38,9 @@ public final class TopicList {
 
     /** The topic whose own settings are being read. They count once something else follows, since the file may be cut off. */
     private String open = "";
+
+    /** The topic whose settings were in the line before. */
+    private String heading = "";
 
     private SortedMap<String, String> settings = new TreeMap<>();
 
@@ -70,6 +74,12 @@ public final class TopicList {
         Matcher partition = PARTITION.matcher(line);
         Matcher own = OWN_SETTINGS.matcher(line);
         Matcher setting = SETTING.matcher(line);
+        if (!heading.isEmpty() && !partition.matches()) {
+            throw new ImportException(
+                    "In the kafka-k8s.topics file, no partition follows the line of the topic " + heading
+                            + ", so this line may be wrapped. Export the topics again, with kafka-topics --describe and no filter.");
+        }
+        heading = topic.matches() ? topic.group(1) : "";
         if (partition.matches()) {
             partitionLines.merge(partition.group(1), 1, Integer::sum);
         } else if (topic.matches()) {
@@ -116,6 +126,15 @@ public final class TopicList {
                     "The kafka-k8s.topics file describes no topic. Use the output of kafka-topics --describe;"
                             + " see docs/takeover.md.");
         }
+        Stream.of(partitionLines.keySet(), ownSettings.keySet())
+                .flatMap(Set::stream)
+                .filter(name -> !name.isEmpty() && !topics.containsKey(name))
+                .findFirst()
+                .ifPresent(name -> {
+                    throw new ImportException(
+                            "The kafka-k8s.topics file mentions the topic " + name
+                                    + ", but lacks its line with PartitionCount, so the file is incomplete. Export the topics again.");
+                });
         List<RunningTopic> all = new ArrayList<>();
         for (RunningTopic topic : topics.values()) {
             int listed = partitionLines.getOrDefault(topic.name(), 0);

@@ -57,7 +57,8 @@ record HelmRelease(Installation installation) implements Delivery {
 
     @Override
     public String afterwards() {
-        return "- Objects that only the old chart contained, such as Secrets, still exist but no longer"
+        return "- Apply later changes with `helm upgrade`, not with `kubectl apply`. For a plan with Helm's commands, see docs/plan.md.\n"
+                + "- Objects that only the old chart contained, such as Secrets, still exist but no longer"
                 + " belong to a Helm release. Delete those that are no longer used."
                 + " Keep every Secret that the description refers to.\n";
     }

@@ -73,10 +73,11 @@ public record LoginSteps(KafkaCluster cluster, JaasEntries entries, String folde
                 ? """
                 Clients use TLS on port %1$s. Create the Secret `%2$s` with the keys `tls.key`, `tls.crt` and `ca.crt`, as the section
                 "Listeners with TLS" of docs/takeover.md shows. **With a certificate from another CA, the pods become ready, but clients reject them.**
-                Then check that the Secret exists:
+                Then check that the first certificate in the Secret belongs to the key. This command needs OpenSSL, and prints nothing if all is well:
 
                 ```sh
-                kubectl get secret -n %3$s %2$s
+                part() { kubectl get secret -n %3$s %2$s -o "jsonpath={.data.tls\\.$1}" | base64 -d; }
+                diff <(part crt | openssl x509 -noout -pubkey || echo no certificate) <(part key | openssl pkey -pubout)
                 ```
 
                 """.formatted(listener.port(), secret.name(), namespace())

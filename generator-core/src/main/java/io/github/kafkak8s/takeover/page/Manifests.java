@@ -1,5 +1,6 @@
 package io.github.kafkak8s.takeover.page;
 
+import io.github.kafkak8s.layout.PruneAnnotations;
 import io.github.kafkak8s.takeover.input.KafkaSet;
 import io.github.kafkak8s.takeover.input.Shell;
 import java.util.stream.Stream;
@@ -42,7 +43,12 @@ record Manifests(Installation installation) implements Delivery {
                         .anyMatch(label ->
                                 set.object().text("metadata", "labels", label).equals("Helm"));
         String namespace = installation.namespace();
-        return "- Remove the old objects from your repository, so that no tool manages them any more"
+        return "- If Argo CD or Flux manages the old objects, that tool would prune the new objects that have the same names. Before you resume it, run"
+                + " `kubectl annotate" + namespace + " --overwrite -f "
+                + Shell.word(installation.folder() + "/" + Installation.BEFORE) + " "
+                + PruneAnnotations.NEVER + "`.\n"
+                + "- If a later `kubectl apply --server-side` reports a conflict with the old tool, add `--force-conflicts`.\n"
+                + "- Remove Kafka's old objects from your repository, so that no tool manages them any more"
                 + (isOfHelm
                         ? ".\n- The old objects belong to the Helm release `" + name
                                 + "`. Never uninstall this release, because Helm would delete the new objects that have the same names."

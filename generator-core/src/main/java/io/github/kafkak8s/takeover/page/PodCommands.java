@@ -37,6 +37,19 @@ record PodCommands(Installation installation, String namespace) {
                 + Shell.words(installation.sets().stream().map(KafkaSet::name).toList()) + " --cascade=orphan\n";
     }
 
+    /** A StatefulSet that starts its pods in order, as by default, never replaces a pod that is not ready. */
+    String deleteUnready() {
+        return """
+                for pod in %2$s; do
+                  kubectl wait pod%1$s "$pod" --for=condition=Ready --timeout=0 2>/dev/null || kubectl delete pod%1$s "$pod" --ignore-not-found --wait=false
+                done
+                """.formatted(
+                        namespace,
+                        Shell.words(installation.sets().stream()
+                                .flatMap(set -> set.pods().stream())
+                                .toList()));
+    }
+
     /** The labels by which the new StatefulSets find them. */
     String labelAsNew() {
         return each(set -> label(set, installation.labels(set)));

@@ -42,17 +42,35 @@ public final class TakeoverPage {
         return """
                 The takeover changes the following:
 
-                - The brokers will run Kafka %s from the image `%s` instead of `%s`.
+                - The brokers will run Kafka %s from the image `%s`. The old image is `%s`.
                 - Each broker will request %s CPU and %s of memory. The memory request is also the limit.
                 - New NetworkPolicies allow anyone to connect to the client listeners, as before, and restrict all other listeners to the cluster's own pods.
                   Any old NetworkPolicies still apply until you delete them.
-                - Fields marked "not carried over" in the [tables below](#outcome-of-each-field) will no longer apply.
+                %s- Fields marked "not carried over" in the [tables below](#outcome-of-each-field) will no longer apply.
                 """.formatted(
                         cluster.version(),
                         brokers.image().reference(),
                         sets.get(0).container().text("image").replace('`', '\''),
                         resources.cpu(),
-                        resources.memory());
+                        resources.memory(),
+                        risks());
+    }
+
+    private String risks() {
+        Layout layout = Layout.of(installation.cluster());
+        String single = layout.brokerCount() > 1
+                ? ""
+                : "- **Kafka is down for a minute or two**, because it has only one broker.\n";
+        return single
+                + layout.podSets().stream()
+                        .map(PodSet::configMap)
+                        .filter(name ->
+                                installation.objects().find("ConfigMap", name).isPresent())
+                        .map(
+                                name -> "- **The new ConfigMap `" + name
+                                        + "` overwrites yours**, and a rollback restores yours. An old pod whose container"
+                                        + " restarts during the takeover stays down until it is replaced. To avoid this, rename your ConfigMap first.\n")
+                        .collect(Collectors.joining());
     }
 
     private String before(LoginSteps logins) {
@@ -158,8 +176,8 @@ public final class TakeoverPage {
                 You can roll back at any time, as long as the old image can still be pulled%1$s.
                 If you have added brokers since the takeover, first move their replicas to the original brokers.
 
-                If a pod is being replaced right now, the commands wait up to five minutes for it to become ready. Then they restore the old pods, one at
-                a time. Paste all commands at once.%6$s
+                The commands delete pods that are not ready, and then restore the old pods, one at a time. If a pod other than the last one is being
+                replaced right now, they first wait up to five minutes for it. Paste all commands at once.%6$s
 
                 ```sh
                 %2$s%3$s%4$s%5$s```
@@ -168,7 +186,7 @@ public final class TakeoverPage {
                                 ? " and you have not run `kafka-features upgrade`"
                                 : "",
                         pods.pause() + pods.letGo(),
-                        pods.labelAsOld(),
+                        pods.labelAsOld() + pods.deleteUnready(),
                         delivery.back(),
                         pods.await(),
                         delivery.noteOnBack());
@@ -177,6 +195,10 @@ public final class TakeoverPage {
     private String afterwards() {
         StringBuilder text = new StringBuilder("\n## 4. Clean up\n\n");
         text.append(delivery.afterwards());
+        if (sets.get(0).isWithZooKeeper()) {
+            text.append(
+                    "- **Keep ZooKeeper** and its manifests. The new brokers still use it, and the description does not contain it.\n");
+        }
         text.append(
                 "- Delete Kafka's old NetworkPolicies, if there are any. To find them, run `kubectl get networkpolicy"
                         + namespace

@@ -46,7 +46,7 @@ public class ImportMojo extends AbstractMojo {
 
     /** Describes a new cluster next to the old one, with MirrorMaker 2 to copy the records, instead of a takeover of the old volumes. */
     @Parameter(property = "kafka-k8s.mirror", defaultValue = "false")
-    private boolean mirror;
+    private String mirror = "false";
 
     /**
      * File with the output of {@code kafka-topics --describe}, and optionally of {@code kafka-configs --describe --entity-type topics}. The
@@ -90,6 +90,11 @@ public class ImportMojo extends AbstractMojo {
             throw new MojoFailureException(
                     "kafka-k8s.environment: \"" + environment
                             + "\" may contain only lower-case letters, digits and \"-\", and must not start or end with \"-\". Use e.g. production.");
+        }
+        // Maven would take any other word for false, and the goal would describe a takeover.
+        if (!mirror.matches("(?i)true|false")) {
+            throw new MojoFailureException(
+                    "kafka-k8s.mirror: \"" + mirror + "\" is neither true nor false. Use -Dkafka-k8s.mirror=true.");
         }
         Path folder = project.getBasedir().toPath();
         try {
@@ -135,7 +140,7 @@ public class ImportMojo extends AbstractMojo {
                 environment,
                 folder.relativize(outputDirectory.toPath()).toString().replace(File.separatorChar, '/'),
                 Optional.ofNullable(namespace),
-                mirror));
+                Boolean.parseBoolean(mirror)));
     }
 
     /** The file of a class, within the project. */
