@@ -23,7 +23,7 @@ spec:
         checksum/log4j.properties: "6c0fb0d60a1f5d12f590e4345def928e9651d11c38c3a095b8753703cb992a8e"
         checksum/log4j2.properties: "9270c1f6349a23788b710c2eaf82d02affb164c35bccfba18639bfb9ef5ff6ec"
         checksum/mirror.sh: a3ff29be11fe2994ad41fdf9b4af1f069986eda3c3bc1a00b3182dd3ea4226d6
-        checksum/mm2.properties: "2828f4b78eb9acc7159f0c75c7f770170d6533312eb6d57ed1d649f4e7e3482a"
+        checksum/mm2.properties: c99e5c68a16db31c5bd059fb8fc95bbfc05458eca0aa694661e524f0f8ad0c60
       labels:
         app.kubernetes.io/component: mirror-maker
         app.kubernetes.io/instance: mirrored

@@ -20,6 +20,8 @@ public final class Masking {
             Pattern.compile("((?:://|\"(?!User:))[^\\s\"/:@]*:)" + NO_PASSWORD + "[^\\s\"]+(?=@(?!sha[0-9]))"),
             Pattern.compile("(?i)(" + WORDS + "=)(?!\\$[({])(\"[^\\s\"]+\"|[^\\s\"]*[^\\s\"\\]])"),
             Pattern.compile("(?i)((" + WORDS + "|\"auth)\" *: *\")[^\"]+"),
+            // The users of a JAAS entry for PLAIN.
+            Pattern.compile("(\\buser_[^\\s=]+=\\\\?\")(?!\\$[({])[^\"\\\\]+"),
             // JSON in Base64, such as a token or the content of a pull secret.
             Pattern.compile("\\b(eyJ)[A-Za-z0-9_.+/=-]{16,}"));
 

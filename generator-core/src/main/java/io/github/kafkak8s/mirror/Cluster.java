@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -16,6 +17,7 @@ import java.util.function.Supplier;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ListOffsetsOptions;
+import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.clients.consumer.Consumer;
@@ -53,6 +55,15 @@ final class Cluster implements AutoCloseable {
     SortedMap<String, TopicDescription> topics() {
         Set<String> names = answer(admin.listTopics().names());
         return new TreeMap<>(answer(admin.describeTopics(names).allTopicNames()));
+    }
+
+    String id() {
+        return String.valueOf(answer(admin.describeCluster().clusterId()));
+    }
+
+    void create(String topic) {
+        answer(admin.createTopics(List.of(new NewTopic(topic, Optional.of(1), Optional.empty())))
+                .all());
     }
 
     Map<String, Config> settings(Collection<String> topics) {

@@ -53,7 +53,9 @@ public final class Comparison {
     private int reach() {
         try (Cluster source = new Cluster(file, "old", patience);
                 Cluster target = new Cluster(file, "new", patience)) {
-            Topics.of(source, target);
+            Topics topics = Topics.of(source, target);
+            topics.requireProgress(file);
+            topics.markSource();
         }
         out.println("Both clusters answer. MirrorMaker starts, and logs only warnings and errors.");
         return 0;

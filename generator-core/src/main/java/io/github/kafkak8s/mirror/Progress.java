@@ -17,6 +17,8 @@ import org.apache.kafka.common.TopicPartition;
 
 /** What MirrorMaker has stored about its own work, in its topics in the new cluster. */
 final class Progress {
+    static final String OFFSETS = "mm2-offsets.old.internal";
+
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final Cluster target;
@@ -30,7 +32,7 @@ final class Progress {
     /** For each partition, the offset in the old cluster of the last record that the new cluster has acknowledged. */
     Map<TopicPartition, Long> copied() {
         Map<TopicPartition, Long> copied = new HashMap<>();
-        latest("mm2-offsets.old.internal").forEach((text, value) -> {
+        latest(OFFSETS).forEach((text, value) -> {
             JsonNode key = json(text);
             if (key.path(0).asText().equals("MirrorSourceConnector")) {
                 copied.put(

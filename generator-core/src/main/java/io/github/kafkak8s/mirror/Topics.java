@@ -15,6 +15,7 @@ import org.apache.kafka.common.Uuid;
 
 /** Compares names, partitions and settings of topics. */
 final class Topics {
+    private static final String MARKER = "mm2-source-";
     private static final String LEAVE_OUT = " Copy these topics in another way, and leave them out of topics(...).";
 
     private final Cluster source;
@@ -33,6 +34,7 @@ final class Topics {
     static Topics of(Cluster source, Cluster target) {
         Topics topics = new Topics(source, target);
         topics.requireTwoClusters();
+        topics.requireSameSource();
         return topics;
     }
 
@@ -48,6 +50,54 @@ final class Topics {
                         true);
             }
         });
+    }
+
+    /** MirrorMaker would continue at its stored offsets in any cluster, and skip the records before them. */
+    private void requireSameSource() {
+        String own = marker();
+        if (copies.keySet().stream().anyMatch(name -> name.startsWith(MARKER) && !name.equals(own))) {
+            throw new Problem(
+                    "MirrorMaker has copied from another cluster before, so it would skip records of this cluster."
+                            + " Correct the address in MirrorMaker.from(...). To start the copy again instead, remove MirrorMaker, delete the"
+                            + " copied topics and groups, the topics mm2-*.old.internal and old.checkpoints.internal, and add MirrorMaker again.",
+                    true);
+        }
+    }
+
+    /** Remembers which cluster MirrorMaker copies from. */
+    void markSource() {
+        if (!copies.containsKey(marker())) {
+            target.create(marker());
+        }
+    }
+
+    /** An empty topic of the new cluster, whose name has the id of the old cluster. */
+    private String marker() {
+        return MARKER + source.id().replaceAll("[^A-Za-z0-9_-]", "-") + ".old.internal";
+    }
+
+    /** Refuses a first start on topics that have records already, as after a switch and a rollback of the release. */
+    void requireProgress(MirrorFile file) {
+        if (copies.containsKey(Progress.OFFSETS)) {
+            return;
+        }
+        List<TopicPartition> shared = copies.values().stream()
+                .filter(topic -> old.containsKey(topic.name()) && file.selects("topics", topic.name()))
+                .flatMap(topic -> partitions(topic).stream())
+                .toList();
+        Set<String> filled = new TreeSet<>();
+        target.spans(shared).forEach((partition, span) -> {
+            if (span.start() < span.end()) {
+                filled.add(partition.topic());
+            }
+        });
+        if (!filled.isEmpty()) {
+            throw new Problem(
+                    "MirrorMaker does not start, because it would add all old records to topics that have records already: "
+                            + Report.some(filled) + ". If the clients have switched, remove MirrorMaker."
+                            + " Otherwise, delete these topics in the new cluster, or leave them out of topics(...).",
+                    true);
+        }
     }
 
     /** All topics of the new cluster. */
@@ -119,6 +169,10 @@ final class Topics {
             }
             if (deletes(is) && kept(is, "retention.bytes") < kept(was, "retention.bytes")) {
                 report.warn("the new cluster keeps fewer bytes (retention.bytes) in: %s.", topic);
+            }
+            ConfigEntry stamps = is.get("message.timestamp.type");
+            if (stamps != null && "LogAppendTime".equals(stamps.value())) {
+                report.warn("the new cluster replaces the timestamps of copied records (LogAppendTime) in: %s.", topic);
             }
             if (limit(is, "max.message.bytes") < limit(was, "max.message.bytes")) {
                 report.warn("the new cluster accepts only smaller records (max.message.bytes) in: %s.", topic);

@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class MirrorRulesTest {
     private static final MirrorMaker OLD = MirrorMaker.from("old:9092");
@@ -25,10 +26,6 @@ class MirrorRulesTest {
     private static final String NO_SECRET = ": \"Old\" is not a valid Secret name. " + NameRules.OBJECT_RULE;
     private static final String NO_REGEX =
             "\" is not a valid regular expression. Use e.g. \"orders|shop[.].*\", or \".*\" to match all names.";
-    private static final String OWNED =
-            "]: is set by kafka-k8s, because the copy and the comparison depend on its value. Remove the key.";
-    private static final String SECRET =
-            "]: looks like a secret, and would end up in Git. Use login or clientCertificate, which read Kubernetes Secrets.";
 
     static Stream<Arguments> wrong() {
         return Stream.of(
@@ -44,7 +41,7 @@ class MirrorRulesTest {
                 arguments(OLD.tls().clientCertificate("Old"), "clientCertificate" + NO_SECRET),
                 arguments(
                         OLD.login(Mechanism.PLAIN, " ", "old"),
-                        "login: the user name is empty or contains a control character. Use the name of a user in the old cluster."),
+                        "login: the user name is empty, or contains a quote, a backslash, \"${\" or a control character. Use the name of a user in the old cluster."),
                 arguments(
                         OLD.clientCertificate("old"),
                         "clientCertificate: requires TLS. Add tls(\"SECRET\") with the CA of the old cluster, or tls() for a public CA."),
@@ -57,20 +54,19 @@ class MirrorRulesTest {
                         OLD.topics("a,b"),
                         "topics: \"a,b\" contains a comma, at which MirrorMaker splits the expression."
                                 + " Use \"|\" between alternatives, and no {MIN,MAX}."),
-                config("a b", "1", "]: is not a valid key. Use e.g. \"tasks.max\" or \"new.producer.batch.size\"."),
+                from("a..b:9092", NO_ADDRESS),
+                arguments(
+                        OLD.topics("a | b"),
+                        "topics: contains a blank or \";\", which no name of a topic has. Use only \"|\" between alternatives."),
                 config(
-                        "old.consumer.security.protocol",
-                        "SSL",
-                        "]: follows from other options. For the old cluster, use from, tls, login and clientCertificate."),
+                        "tasks.max",
+                        "four",
+                        "]: \"four\" is not a valid value. Use a whole number from 1, without a unit."),
+                config("sync.topic.configs.enabled", "no", "]: \"no\" is not a valid value. Use true or false."),
                 config(
-                        "old->new.topics.exclude",
-                        "a",
-                        "]: follows from topics(…) and groups(…). To leave out names, use e.g. topics(\"(?!logs-).*\")."),
-                config("new->old.enabled", "true", OWNED),
-                config("old->new.replication.policy.class", "A", OWNED),
-                config("old.consumer.isolation.level", "read_uncommitted", OWNED),
-                config("old.ssl.key.password", "a", SECRET),
-                config("old.other", "password=a", SECRET),
+                        "replication.factor",
+                        "4",
+                        "]: 4 exceeds the number of brokers, 3. Remove the key, to use the brokers' default."),
                 arguments(
                         OLD.resources(Resources.of(Cpu.millis(100), Size.mebibytes(512))),
                         "resources: has too little memory for MirrorMaker and the comparison, which are two JVMs. Use at least 768Mi."));
@@ -81,6 +77,25 @@ class MirrorRulesTest {
     void wrong(MirrorMaker mirror, String message) {
         assertThat(problems(KafkaCluster.named("orders").companions(mirror)))
                 .containsExactly("companions[mirror-maker]." + message);
+    }
+
+    /** With the first three, MirrorMaker loses or destroys records, and the comparison still says that the clusters are equal. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "old.consumer.auto.offset.reset",
+                "errors.tolerance",
+                "old->new.value.converter",
+                "task.max",
+                "old.ssl.key.password",
+                "topics"
+            })
+    void otherKeysAreRefused(String key) {
+        assertThat(problems(KafkaCluster.named("orders").companions(OLD.config(key, "hunter2"))))
+                .singleElement()
+                .asString()
+                .contains("cannot be set", "tasks.max")
+                .doesNotContain("hunter2");
     }
 
     static Stream<MirrorMaker> right() {

@@ -46,7 +46,7 @@ class HostileTextTest {
             "/harmless.jar");
 
     /** Kafka has them in capitals, and in some keys in small letters. */
-    private static final Set<String> IN_ANY_CASE = Set.of("Listener.name", "Inherited.listener");
+    private static final Set<String> IN_ANY_CASE = Set.of("Listener.name", "Listener.kafkaName", "Inherited.listener");
 
     /** What a shell leaves as it is. */
     private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9._,:/=+@%-]*");

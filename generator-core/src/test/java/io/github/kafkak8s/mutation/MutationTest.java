@@ -71,6 +71,7 @@ class MutationTest {
             Map.entry("JavaAgent.jar", "/mutated.jar"),
             Map.entry("CompanionSettings.image", Image.of("example.com/mutated:3")),
             Map.entry("Listener.kafkaName", "MUTATED"),
+            Map.entry("MirrorMaker.config", new TreeMap<>(Map.of("tasks.max", "7"))),
             Map.entry("MirrorMaker.bootstrapServers", "mutated:9092"),
             Map.entry("Telegraf.outputs", "[[outputs.file]]"),
             Map.entry("Image.reference", "example.com/mutated:2"),

@@ -157,7 +157,8 @@ public record MirrorMaker(
 
     /**
      * Adds a line to {@code mm2.properties}, such as {@code config("tasks.max", "8")}. In keys, the old cluster is named {@code old}, and
-     * the described cluster is named {@code new}. {@code generate} refuses secrets, and keys that the copy or the comparison depends on.
+     * the described cluster is named {@code new}. Only keys for throughput, intervals and the copying of settings are allowed; {@code
+     * generate} lists them if you use another key.
      */
     public MirrorMaker config(String key, String value) {
         return Copy.with(this, MirrorMaker::config, Copy.plus("config", config, key, value));

@@ -71,7 +71,8 @@ public final class FrameListeners {
         for (Listener listener : layout.clientListeners()) {
             String of = " of the listener `" + listener.name() + "`";
             listener.plainUsers()
-                    .ifPresent(users -> needed.add("the Secret `" + users.secret() + "`, with the PLAIN users" + of));
+                    .ifPresent(users -> needed.add("the Secret `" + users.secret() + "`, with " + keys(users) + of
+                            + ". After a change of this Secret, restart the brokers"));
             listener.certificates()
                     .filter(own -> !layout.hasCertificates())
                     .ifPresent(own -> needed.add(
@@ -80,6 +81,12 @@ public final class FrameListeners {
                                     : "cert-manager, and the issuer" + of));
         }
         return needed;
+    }
+
+    private static String keys(PlainUsers users) {
+        return users instanceof PlainUsers.InSecret listed
+                ? "the keys `" + String.join("`, `", listed.users()) + "`: the passwords of the only PLAIN users"
+                : "the key `" + ((PlainUsers.Jaas) users).key() + "`: the JAAS entry with the PLAIN users";
     }
 
     /** @param bootstrap name of the bootstrap service, as a template */

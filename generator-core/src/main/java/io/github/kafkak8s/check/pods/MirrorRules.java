@@ -3,7 +3,6 @@ package io.github.kafkak8s.check.pods;
 import io.github.kafkak8s.check.Grammar;
 import io.github.kafkak8s.check.NameRules;
 import io.github.kafkak8s.check.Problems;
-import io.github.kafkak8s.check.keys.Secrets;
 import io.github.kafkak8s.layout.Layout;
 import io.github.kafkak8s.layout.Names;
 import io.github.kafkak8s.layout.TlsSecret;
@@ -19,25 +18,14 @@ import java.util.stream.Stream;
 
 /** Checks the options of MirrorMaker. */
 final class MirrorRules {
-    private static final Pattern ADDRESS =
-            Pattern.compile("([A-Za-z0-9_]([A-Za-z0-9._-]*)|\\[" + Grammar.IPV6 + "]):(?<port>[1-9][0-9]{0,4})");
+    private static final Pattern ADDRESS = Pattern.compile(
+            "((?!.*[.][.])[A-Za-z0-9_][A-Za-z0-9._-]*|\\[" + Grammar.IPV6 + "]):(?<port>[1-9][0-9]{0,4})");
 
-    private static final Pattern SECRET_KEY =
-            Pattern.compile("[A-Za-z0-9_-][A-Za-z0-9._-]*|[.][A-Za-z0-9_-][A-Za-z0-9._-]*");
-    private static final Pattern KEY = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._>-]*");
+    private static final Pattern SECRET_KEY = Pattern.compile("(?![.]$|[.][.])[A-Za-z0-9._-]{1,253}");
+    /** What would end a text of a JAAS entry, or refer to a config provider. */
+    private static final Pattern NOT_IN_JAAS = Pattern.compile("[\"\\\\\\p{Cc}]|[$][{]");
 
-    /** MirrorMaker reads most keys behind the name of a flow, a cluster or a client, too. */
-    private static final String PREFIXES =
-            "(old->new[.])?((old|new|source|target)[.](cluster[.])?)?((producer|consumer|admin)[.](override[.])?)?";
-
-    private static final Pattern OF_OPTIONS = Pattern.compile(PREFIXES
-            + "(bootstrap[.]servers|security[.]protocol|sasl[.](mechanism|jaas[.]config)|ssl[.](key|trust)store[.].*)");
-    private static final Pattern OF_SELECTION =
-            Pattern.compile(PREFIXES + "((topics|groups)([.](exclude|blacklist))?|(topic|group)[.]filter[.]class)");
-    private static final Pattern OWNED = Pattern.compile("new->old[.].*|" + PREFIXES
-            + "(clusters|enabled|alias|name|config[.]providers.*|replication[.]policy[.].*|offset-syncs[.]topic[.]location"
-            + "|(emit[.](heartbeats|checkpoints|offset-syncs)|heartbeats[.]replication|sync[.]group[.]offsets)[.]enabled"
-            + "|isolation[.]level|allow[.]auto[.]create[.]topics|(offsets?|status)[.]storage[.]topic)");
+    private static final int LONGEST_REGEX = 100_000;
 
     private MirrorRules() {}
 
@@ -47,15 +35,22 @@ final class MirrorRules {
         mirror.login().ifPresent(login -> {
             NameRules.object(problems.at(".login"), "Secret", login.secret());
             problems.addIf(
-                    login.user().isBlank() || login.user().chars().anyMatch(Character::isISOControl),
+                    login.user().isBlank() || NOT_IN_JAAS.matcher(login.user()).find(),
                     ".login",
-                    "the user name is empty or contains a control character. Use the name of a user in the old cluster.");
+                    "the user name is empty, or contains a quote, a backslash, \"${\" or a control character. Use the name of a user in the old cluster.");
         });
         mirror.clientCertificate()
                 .ifPresent(client -> certificate(client, mirror.encrypted(), problems.at(".clientCertificate")));
-        regex(mirror.topics(), problems.at(".topics"));
+        if (mirror.topics().strip().matches("(?s).*[ ;].*")) {
+            problems.add(
+                    ".topics",
+                    "contains a blank or \";\", which no name of a topic has. Use only \"|\" between alternatives.");
+        } else {
+            regex(mirror.topics(), problems.at(".topics"));
+        }
         regex(mirror.groups(), problems.at(".groups"));
-        mirror.config().forEach((key, value) -> line(key, value, problems.at(".config[" + key + "]")));
+        mirror.config()
+                .forEach((key, value) -> MirrorSettings.check(layout, key, value, problems.at(".config[" + key + "]")));
         problems.addIf(
                 mirror.settings().resources().memory().compareTo(SmallProfile.MEMORY) < 0,
                 ".resources",
@@ -103,7 +98,10 @@ final class MirrorRules {
     }
 
     private static void regex(String regex, Problems problems) {
-        if (regex.contains(",")) {
+        if (regex.length() > LONGEST_REGEX) {
+            problems.add("has more than " + LONGEST_REGEX
+                    + " characters. Select names by their prefixes, as in \"shop[.].*\".");
+        } else if (regex.contains(",")) {
             problems.add("\"" + regex + "\" contains a comma, at which MirrorMaker splits the expression."
                     + " Use \"|\" between alternatives, and no {MIN,MAX}.");
         } else if (regex.isBlank() || !compiles(regex.strip())) {
@@ -118,23 +116,6 @@ final class MirrorRules {
             return true;
         } catch (PatternSyntaxException e) {
             return false;
-        }
-    }
-
-    private static void line(String key, String value, Problems problems) {
-        if (!KEY.matcher(key).matches()) {
-            problems.add("is not a valid key. Use e.g. \"tasks.max\" or \"new.producer.batch.size\".");
-        } else if (OF_OPTIONS.matcher(key).matches()) {
-            problems.add(
-                    "follows from other options. For the old cluster, use from, tls, login and clientCertificate.");
-        } else if (OF_SELECTION.matcher(key).matches()) {
-            problems.add("follows from topics(…) and groups(…). To leave out names, use e.g. topics(\"(?!logs-).*\").");
-        } else if (OWNED.matcher(key).matches()) {
-            problems.add(
-                    "is set by kafka-k8s, because the copy and the comparison depend on its value. Remove the key.");
-        } else if (Secrets.isName(key) || Secrets.isIn(value)) {
-            problems.add(
-                    "looks like a secret, and would end up in Git. Use login or clientCertificate, which read Kubernetes Secrets.");
         }
     }
 }

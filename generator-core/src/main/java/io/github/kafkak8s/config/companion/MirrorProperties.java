@@ -42,6 +42,8 @@ final class MirrorProperties {
      * <ul>
      *   <li>With {@code offset.lag.max=0}, MirrorMaker drops more offset syncs under load, and cannot translate the offsets of many lagging
      *       groups. The last record of a partition gets its sync with each flush, so groups without lag are exact anyway.
+     *   <li>A topic gets its settings when MirrorMaker creates it. Syncing them later would undo those of described topics, and a
+     *       MirrorMaker that a rollback brings back could shorten the retention of records that only the new cluster has.
      *   <li>Small segments let Kafka compact the offsets that each comparison reads.
      *   <li>Without compression, the new cluster would refuse a record that fits into its topic only when compressed.
      *   <li>With the default delay of rebalances, tasks would wait five minutes for the previous pod.
@@ -64,6 +66,7 @@ final class MirrorProperties {
             refresh.groups.interval.seconds=5
             emit.checkpoints.interval.seconds=5
             sync.group.offsets.interval.seconds=5
+            sync.topic.configs.enabled=false
             sync.topic.configs.interval.seconds=30
             sync.topic.acls.interval.seconds=30
             new.offset.flush.interval.ms=5000
@@ -121,7 +124,7 @@ final class MirrorProperties {
                             + (login.mechanism() == Mechanism.PLAIN
                                     ? "plain.PlainLoginModule"
                                     : "scram.ScramLoginModule")
-                            + " required username=\"" + quoted(login.user()) + "\" password=\"${oldenv:"
+                            + " required username=\"" + login.user() + "\" password=\"${oldenv:"
                             + QUOTED_PASSWORD + "}\";");
         });
         mirror.authority().ifPresent(secret -> {
@@ -133,11 +136,6 @@ final class MirrorProperties {
             lines.put("old.ssl.keystore.certificate.chain", file(MirrorPod.CLIENT, client.certificateKey()));
             lines.put("old.ssl.keystore.key", file(MirrorPod.CLIENT, client.privateKeyKey()));
         });
-    }
-
-    /** As {@code mirror.sh} does it with the password. */
-    private static String quoted(String text) {
-        return text.replace("\\", "\\\\").replace("\"", "\\\"").replace("$", "\\044");
     }
 
     private String file(String volume, String key) {

@@ -56,6 +56,9 @@ class LoginRulesTest {
                 .audience("kafka");
         return Stream.of(
                 arguments(
+                        secured(SCRAM.plainUsers(PlainUsers.jaas("users", "Module required user_a=\"hunter2\";"))),
+                        "user_a=\"***\";"),
+                arguments(
                         secured(SCRAM.kafkaName("a b")),
                         "listeners[client].kafkaName: \"a b\" must start with a letter"),
                 arguments(

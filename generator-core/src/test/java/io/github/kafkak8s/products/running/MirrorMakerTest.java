@@ -76,6 +76,12 @@ class MirrorMakerTest {
             mirror = mirror.config(each + ".interval.seconds", "1");
         }
         pod = pod(mirror);
+        old.topic("filled", Map.of());
+        copy.topic("filled", Map.of());
+        copy.write("filled", System.currentTimeMillis(), List.of("after the switch"));
+        assertThat(compare("reach", source.admin(), Duration.ofSeconds(20)))
+                .contains("topics that have records already: filled.");
+        copy.deleteBefore("filled", 1);
         mirrorMaker = pod.start("run", PASSWORD);
     }
 
@@ -127,8 +133,8 @@ class MirrorMakerTest {
         long again = 30 - copy.committed("lagging", "orders") + 1 - copy.committed("lagging", "paid");
         assertThat(equal)
                 .matches((again == 0 ? "" : "The group lagging would read " + again + " records? again.\n")
-                        + "Equal: 4 topics and 2 consumer groups.\nexit code 0");
-        assertThat(old.topics()).hasSize(4);
+                        + "Equal: 5 topics and 2 consumer groups.\nexit code 0");
+        assertThat(old.topics()).hasSize(5);
         assertThat(String.join("\n", copy.records("mm2-configs.old.internal")))
                 .contains("task.assigned.partitions", "${oldenv:OLD_QUOTED}")
                 .doesNotContain("'c'", "BEGIN");
@@ -144,7 +150,7 @@ class MirrorMakerTest {
         certified.file("etc/kafka-mirror/old-client/user.crt", source.authority());
         certified.file("etc/kafka-mirror/old-client/user.key", source.key());
 
-        assertThat(pod.run("wait", PASSWORD)).endsWith("Equal: 4 topics and 2 consumer groups.\nexit code 0");
+        assertThat(pod.run("wait", PASSWORD)).endsWith("Equal: 5 topics and 2 consumer groups.\nexit code 0");
         assertThat(pod.run("wait", "wrong"))
                 .matches("The old cluster at \\S+ refuses the login, [^\n]* invalid credentials [^\n]*\nexit code 2");
         assertThat(certified.run("status", ""))
@@ -212,15 +218,31 @@ class MirrorMakerTest {
         mirrorMaker.waitFor();
         old.topic("later", Map.of());
         old.topic("short", Map.of());
-        copy.topic("short", Map.of("retention.ms", "1000", "retention.bytes", "9"));
+        copy.topic(
+                "short",
+                Map.of("retention.ms", "1000", "retention.bytes", "9", "message.timestamp.type", "LogAppendTime"));
         old.commit("late", "orders", 100);
 
         assertThat(status())
                 .contains(
                         "Warning: the new cluster keeps records for a shorter time (retention.ms, cleanup.policy) in: short.",
                         "Warning: the new cluster keeps fewer bytes (retention.bytes) in: short.",
+                        "Warning: the new cluster replaces the timestamps of copied records (LogAppendTime) in: short.",
                         "Topics missing in the new cluster: later.",
                         "which would start over or skip records: late (orders:0).");
+    }
+
+    @Test
+    @Order(7)
+    void anotherSourceIsRefused() throws Exception {
+        assertThat(copy.topics())
+                .filteredOn(name -> name.startsWith("mm2-source-"))
+                .hasSize(1);
+        copy.topic("mm2-source-other.old.internal", Map.of());
+
+        assertThat(status())
+                .startsWith("MirrorMaker has copied from another cluster before")
+                .endsWith("exit code 2");
     }
 
     private static MirrorShell pod(MirrorMaker mirror) throws IOException {
