@@ -47,7 +47,7 @@ class PlainUsersIT extends HandWrittenLife {
             records.checkAtLeastOnce(application.end());
         }
 
-        assertThat(command()).contains("/settings/").doesNotContain("start.sh");
+        assertThat(command()).contains("/settings/").doesNotContain("/etc/kafka-k8s/");
     }
 
     @Test

@@ -1,13 +1,13 @@
 package io.github.kafkak8s.takeover;
 
 import io.github.kafkak8s.takeover.description.Obstacles;
-import io.github.kafkak8s.takeover.input.HiddenSettings;
 import io.github.kafkak8s.takeover.input.ImportException;
-import io.github.kafkak8s.takeover.input.Installations.Workloads;
-import io.github.kafkak8s.takeover.input.KafkaListeners;
-import io.github.kafkak8s.takeover.input.KafkaSet;
-import io.github.kafkak8s.takeover.input.NodeFiles;
 import io.github.kafkak8s.takeover.page.NodeFilesCommand;
+import io.github.kafkak8s.takeover.running.HiddenSettings;
+import io.github.kafkak8s.takeover.running.Installations.Workloads;
+import io.github.kafkak8s.takeover.running.KafkaListeners;
+import io.github.kafkak8s.takeover.running.KafkaSet;
+import io.github.kafkak8s.takeover.running.NodeFiles;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -3,8 +3,8 @@
  * io.github.kafkak8s.takeover.description.Obstacles} stand against that, the description is of a new cluster with MirrorMaker.
  *
  * <p>Another chart begins with a file of its objects among the fixtures of {@code ImportTest}. What its image does by itself is in {@link
- * io.github.kafkak8s.takeover.input.Distribution}, and the places where settings may be in {@link
- * io.github.kafkak8s.takeover.input.KafkaSettings}. The rest follows from Kafka's settings, whoever wrote them. Another operator has a class
- * for its resource, which {@link io.github.kafkak8s.takeover.description.CustomResources} chooses.
+ * io.github.kafkak8s.takeover.running.Distribution}, and the places where settings may be in {@link
+ * io.github.kafkak8s.takeover.running.KafkaSettings}. The rest follows from Kafka's settings, whoever wrote them. Another operator has a class
+ * for its resource, which {@link io.github.kafkak8s.takeover.move.CustomResources} chooses.
  */
 package io.github.kafkak8s.takeover;

@@ -2,9 +2,9 @@ package io.github.kafkak8s.takeover.description;
 
 import io.github.kafkak8s.model.listener.Inherited;
 import io.github.kafkak8s.takeover.input.Field;
-import io.github.kafkak8s.takeover.input.KafkaListeners;
-import io.github.kafkak8s.takeover.input.KafkaSet;
 import io.github.kafkak8s.takeover.java.Expression;
+import io.github.kafkak8s.takeover.running.KafkaListeners;
+import io.github.kafkak8s.takeover.running.KafkaSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

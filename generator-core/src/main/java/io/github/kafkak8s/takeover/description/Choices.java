@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
  * Which fields of the input a description says as well. It is made several times: what the rules refuse is left out the next time, with
  * their reason.
  */
-final class Choices {
+public final class Choices {
     private final IdentityHashMap<Field, String> refused = new IdentityHashMap<>();
     private final Map<String, Field> byPath = new LinkedHashMap<>();
 
@@ -33,7 +33,7 @@ final class Choices {
      * @param wayOut what ends the message if rules refuse the description
      * @throws ImportException if there are other findings, or something that nobody can accept
      */
-    Expression<KafkaCluster> describe(
+    public Expression<KafkaCluster> describe(
             Set<String> accepted, Function<Findings, Expression<KafkaCluster>> description, String wayOut) {
         while (true) {
             Findings findings = new Findings();
@@ -53,12 +53,12 @@ final class Choices {
     }
 
     /** The text of a field, if it has one and no rule has refused it. */
-    Optional<String> take(Field field, String path) {
+    public Optional<String> take(Field field, String path) {
         return take(field, path, Function.identity());
     }
 
     /** The value of a field, if its text can be read and no rule has refused it. */
-    <T> Optional<T> take(Field field, String path, Function<String, T> read) {
+    public <T> Optional<T> take(Field field, String path, Function<String, T> read) {
         return take(field, path, field.text(), read);
     }
 
@@ -68,7 +68,7 @@ final class Choices {
      * @param path where the description says it, as messages of rules have it
      * @param read may throw an {@code IllegalArgumentException}, whose message is the reason
      */
-    <T> Optional<T> take(Field field, String path, String text, Function<String, T> read) {
+    public <T> Optional<T> take(Field field, String path, String text, Function<String, T> read) {
         if (text.isBlank() || refused.containsKey(field)) {
             return Optional.empty();
         }
@@ -98,7 +98,7 @@ final class Choices {
     }
 
     /** Why a field was left out; empty if it was not. */
-    Optional<String> reason(Field field) {
+    public Optional<String> reason(Field field) {
         return Optional.ofNullable(refused.get(field));
     }
 

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Set;
 
 /** Data and clients that would be left behind, until somebody accepts it by name. */
-final class Findings {
+public final class Findings {
     private final Map<String, String> byName = new LinkedHashMap<>();
     private final List<String> errors = new ArrayList<>();
 
@@ -19,13 +19,13 @@ final class Findings {
      *
      * @param name by which it is accepted
      */
-    void add(String name, Field field, String message) {
+    public void add(String name, Field field, String message) {
         byName.put(name, field + ": " + message);
         field.became(Outcome.LEFT, message);
     }
 
     /** Something that nobody can accept, since no description says it. */
-    void error(String message) {
+    public void error(String message) {
         errors.add(message);
     }
 

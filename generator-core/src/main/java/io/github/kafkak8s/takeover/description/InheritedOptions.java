@@ -2,11 +2,11 @@ package io.github.kafkak8s.takeover.description;
 
 import io.github.kafkak8s.model.listener.Inherited;
 import io.github.kafkak8s.model.listener.Inherited.Login;
-import io.github.kafkak8s.takeover.input.Installations.Workloads;
-import io.github.kafkak8s.takeover.input.JaasEntries;
-import io.github.kafkak8s.takeover.input.KafkaListeners;
-import io.github.kafkak8s.takeover.input.KafkaSet;
 import io.github.kafkak8s.takeover.java.Expression;
+import io.github.kafkak8s.takeover.running.Installations.Workloads;
+import io.github.kafkak8s.takeover.running.JaasEntries;
+import io.github.kafkak8s.takeover.running.KafkaListeners;
+import io.github.kafkak8s.takeover.running.KafkaSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;

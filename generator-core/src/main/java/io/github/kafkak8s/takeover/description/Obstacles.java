@@ -1,10 +1,10 @@
 package io.github.kafkak8s.takeover.description;
 
 import io.github.kafkak8s.takeover.input.Field;
-import io.github.kafkak8s.takeover.input.Installations.Workloads;
-import io.github.kafkak8s.takeover.input.KafkaListeners;
-import io.github.kafkak8s.takeover.input.KafkaSet;
-import io.github.kafkak8s.takeover.input.Place;
+import io.github.kafkak8s.takeover.running.Installations.Workloads;
+import io.github.kafkak8s.takeover.running.KafkaListeners;
+import io.github.kafkak8s.takeover.running.KafkaSet;
+import io.github.kafkak8s.takeover.running.Place;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

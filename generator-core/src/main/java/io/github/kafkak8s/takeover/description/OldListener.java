@@ -1,11 +1,11 @@
 package io.github.kafkak8s.takeover.description;
 
 import io.github.kafkak8s.check.network.ListenerRules;
-import io.github.kafkak8s.takeover.input.ClusterDomain;
 import io.github.kafkak8s.takeover.input.Field;
-import io.github.kafkak8s.takeover.input.KafkaListeners;
-import io.github.kafkak8s.takeover.input.KafkaSet;
-import io.github.kafkak8s.takeover.input.OutsideServices;
+import io.github.kafkak8s.takeover.running.ClusterDomain;
+import io.github.kafkak8s.takeover.running.KafkaListeners;
+import io.github.kafkak8s.takeover.running.KafkaSet;
+import io.github.kafkak8s.takeover.running.OutsideServices;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  * @param asksForCertificate whether clients log in with mutual TLS
  * @param address where clients inside Kubernetes start
  */
-record OldListener(
+public record OldListener(
         Field field,
         String name,
         int port,
@@ -31,7 +31,7 @@ record OldListener(
         boolean isOutside,
         String address) {
     /** One of the brokers of a StatefulSet or Deployment. */
-    static OldListener of(KafkaSet brokers, OutsideServices outside, String name) {
+    public static OldListener of(KafkaSet brokers, OutsideServices outside, String name) {
         KafkaListeners listeners = brokers.listeners();
         int port = listeners.ports().getOrDefault(name, 9092);
         String protocol = listeners.protocol(name);
@@ -80,7 +80,7 @@ record OldListener(
     }
 
     /** Its name in a description, which is also that of a port. */
-    String describedName() {
+    public String describedName() {
         String letters =
                 name.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]", "").replaceFirst("^[0-9]+", "");
         // Long names often differ only at their end, as in PLAINTEXT_INTERNAL and PLAINTEXT_INTERNET.
@@ -88,11 +88,11 @@ record OldListener(
         return own.isEmpty() || ListenerRules.TAKEN.contains(own) ? "clients" + port : own;
     }
 
-    boolean hasPasswords() {
+    public boolean hasPasswords() {
         return mechanisms.stream().anyMatch(KafkaListeners.WITH_PASSWORD::contains);
     }
 
-    boolean hasLogin() {
+    public boolean hasLogin() {
         return asksForCertificate || !mechanisms.isEmpty();
     }
 }

@@ -3,17 +3,17 @@ package io.github.kafkak8s.takeover.description;
 import io.github.kafkak8s.model.listener.Listener;
 import io.github.kafkak8s.model.listener.PlainUsers;
 import io.github.kafkak8s.takeover.input.Field;
-import io.github.kafkak8s.takeover.input.JaasEntries;
-import io.github.kafkak8s.takeover.input.KafkaListeners;
-import io.github.kafkak8s.takeover.input.KafkaSet;
 import io.github.kafkak8s.takeover.java.Expression;
+import io.github.kafkak8s.takeover.running.JaasEntries;
+import io.github.kafkak8s.takeover.running.KafkaListeners;
+import io.github.kafkak8s.takeover.running.KafkaSet;
 import java.util.List;
 import java.util.regex.Pattern;
 
 /** Who logs in to a listener with a password. Kafka stores SCRAM users itself, but PLAIN users are in the old brokers' settings. */
-record PasswordOptions(KafkaSet brokers, JaasEntries entries, Findings findings) {
+public record PasswordOptions(KafkaSet brokers, JaasEntries entries, Findings findings) {
     /** Names the clients that a listener of ours would lock out. */
-    void check(OldListener old) {
+    public void check(OldListener old) {
         List<String> others = old.mechanisms().stream()
                 .filter(mechanism -> !KafkaListeners.WITH_PASSWORD.contains(mechanism))
                 .toList();
@@ -46,7 +46,7 @@ record PasswordOptions(KafkaSet brokers, JaasEntries entries, Findings findings)
     }
 
     /** The listener with the same PLAIN users, if the old one has any. */
-    Expression<Listener> withPlainUsers(Expression<Listener> listener, OldListener old) {
+    public Expression<Listener> withPlainUsers(Expression<Listener> listener, OldListener old) {
         if (!old.mechanisms().contains("PLAIN")) {
             return listener;
         }
@@ -63,7 +63,7 @@ record PasswordOptions(KafkaSet brokers, JaasEntries entries, Findings findings)
     }
 
     /** A listener with TLS that accepts the same kinds of SCRAM. */
-    static Expression<Listener> scram(OldListener old, int port) {
+    public static Expression<Listener> scram(OldListener old, int port) {
         Expression<Listener> listener = Expression.of(Listener::scram, old.describedName(), port);
         return old.mechanisms().contains("SCRAM-SHA-256") ? listener.call(Listener::scramSha256) : listener;
     }

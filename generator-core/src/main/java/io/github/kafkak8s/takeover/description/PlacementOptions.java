@@ -19,18 +19,18 @@ import java.util.TreeSet;
  * @param pod the {@code spec} of a pod, or an operator's template with the same fields
  * @param path where the group is described, as messages of rules have it
  */
-record PlacementOptions(Field pod, String path, Choices choices) {
+public record PlacementOptions(Field pod, String path, Choices choices) {
     private static final String REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution";
     private static final String PREFERRED = "preferredDuringSchedulingIgnoredDuringExecution";
 
-    <G extends PodGroup<G>> Expression<G> of(Expression<G> group) {
+    public <G extends PodGroup<G>> Expression<G> of(Expression<G> group) {
         return group.callIfPresent(
                         PodGroup::priorityClass, choices.take(pod.at("priorityClassName"), path + ".priorityClass"))
                 .with(PodGroup::placement, placement());
     }
 
     /** What pods have by default. */
-    static Expression<Placement> standardPlacement() {
+    public static Expression<Placement> standardPlacement() {
         return Expression.of(Placement::preferSeparate, Topology.HOST).call(Placement::spread, Topology.ZONE);
     }
 
@@ -75,7 +75,7 @@ record PlacementOptions(Field pod, String path, Choices choices) {
     }
 
     /** The effect comes first, so that the source says what is tolerated for so long. */
-    static Expression<Toleration> evictAfter(Expression<Toleration> toleration, Duration period) {
+    public static Expression<Toleration> evictAfter(Expression<Toleration> toleration, Duration period) {
         return toleration.call(Toleration::effect, Toleration.Effect.NO_EXECUTE).call(Toleration::evictAfter, period);
     }
 

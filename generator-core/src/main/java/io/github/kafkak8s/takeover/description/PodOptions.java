@@ -2,12 +2,12 @@ package io.github.kafkak8s.takeover.description;
 
 import io.github.kafkak8s.model.PodGroup;
 import io.github.kafkak8s.model.pod.PodSecurity;
-import io.github.kafkak8s.takeover.input.Distribution;
 import io.github.kafkak8s.takeover.input.Field;
-import io.github.kafkak8s.takeover.input.KafkaSet;
-import io.github.kafkak8s.takeover.input.KafkaSettings;
 import io.github.kafkak8s.takeover.input.Outcome;
 import io.github.kafkak8s.takeover.java.Expression;
+import io.github.kafkak8s.takeover.running.Distribution;
+import io.github.kafkak8s.takeover.running.KafkaSet;
+import io.github.kafkak8s.takeover.running.KafkaSettings;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -16,7 +16,7 @@ import java.util.Optional;
  *
  * @param path where the group is described, as messages of rules have it
  */
-record PodOptions(KafkaSet set, String path, Choices choices) {
+public record PodOptions(KafkaSet set, String path, Choices choices) {
     /** The group with all of them. */
     <G extends PodGroup<G>> Expression<G> of(Expression<G> group) {
         Field spec = set.object().at("spec");
@@ -35,7 +35,7 @@ record PodOptions(KafkaSet set, String path, Choices choices) {
     }
 
     /** The group without what only the old pods' successors need: their names, and the owner of their files. */
-    <G extends PodGroup<G>> Expression<G> anew(Expression<G> group) {
+    public <G extends PodGroup<G>> Expression<G> anew(Expression<G> group) {
         set.pod().items("containers").stream()
                 .filter(container -> container != set.container())
                 .forEach(beside -> beside.became(
@@ -47,7 +47,7 @@ record PodOptions(KafkaSet set, String path, Choices choices) {
         return new PlacementOptions(set.pod(), path, choices).of(timing(pods));
     }
 
-    String[] pullSecrets() {
+    public String[] pullSecrets() {
         return set.pod().items("imagePullSecrets").stream()
                 .flatMap(secret -> choices.take(secret.at("name"), "imagePullSecrets").stream())
                 .toArray(String[]::new);

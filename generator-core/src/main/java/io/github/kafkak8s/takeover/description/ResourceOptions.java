@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
  * @param resources with requests and limits, as of a container
  * @param path where the group is described, as messages of rules have it
  */
-record ResourceOptions(Field resources, String path, Choices choices) {
+public record ResourceOptions(Field resources, String path, Choices choices) {
     private static final Pattern HEAP = Pattern.compile("-Xmx([0-9]{1,9})([kKmMgG]?)");
 
     private static final Pattern SHARE = Pattern.compile("-XX:MaxRAMPercentage=([0-9]{1,2})(?![0-9])");
@@ -31,7 +31,7 @@ record ResourceOptions(Field resources, String path, Choices choices) {
      * @param options the field that sets the heap
      * @param jvm its value, as options of the JVM
      */
-    <G extends PodGroup<G>> Expression<G> of(Expression<G> pods, Field options, String jvm) {
+    public <G extends PodGroup<G>> Expression<G> of(Expression<G> pods, Field options, String jvm) {
         Field memory = resources.at("limits", "memory").isPresent()
                 ? resources.at("limits", "memory")
                 : resources.at("requests", "memory");

@@ -7,10 +7,10 @@ import io.github.kafkak8s.model.Brokers;
 import io.github.kafkak8s.model.KafkaVersion;
 import io.github.kafkak8s.model.broker.BrokerConfig;
 import io.github.kafkak8s.takeover.input.Field;
-import io.github.kafkak8s.takeover.input.KafkaSet;
-import io.github.kafkak8s.takeover.input.KafkaSettings;
 import io.github.kafkak8s.takeover.input.Outcome;
 import io.github.kafkak8s.takeover.java.Expression;
+import io.github.kafkak8s.takeover.running.KafkaSet;
+import io.github.kafkak8s.takeover.running.KafkaSettings;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,8 +20,8 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /** Kafka's settings: those that somebody chose, and those without which running topics would behave differently. */
-record SettingOptions(KafkaVersion version, Choices choices, Findings findings) {
-    static final String MIN_INSYNC = "min.insync.replicas";
+public record SettingOptions(KafkaVersion version, Choices choices, Findings findings) {
+    public static final String MIN_INSYNC = "min.insync.replicas";
 
     /** What the generator writes itself, or the description says elsewhere. */
     private static final Pattern DERIVED = Pattern.compile(
@@ -87,7 +87,7 @@ record SettingOptions(KafkaVersion version, Choices choices, Findings findings) 
     }
 
     /** Those of a new cluster that copies the records. */
-    SortedMap<String, String> ofNewCluster(KafkaSet set) {
+    public SortedMap<String, String> ofNewCluster(KafkaSet set) {
         SortedMap<String, Field> kept = new TreeMap<>(set.settings());
         set.settings().forEach((key, field) -> {
             if (isWithheld(key, field)) {
@@ -98,7 +98,7 @@ record SettingOptions(KafkaVersion version, Choices choices, Findings findings) 
     }
 
     /** Whether a new cluster must not have a setting of the old one, which then gets the reason. */
-    static boolean isWithheld(String key, Field field) {
+    public static boolean isWithheld(String key, Field field) {
         if (key.startsWith("log.message.timestamp.")) {
             field.became(
                     Outcome.LEFT,
@@ -161,7 +161,7 @@ record SettingOptions(KafkaVersion version, Choices choices, Findings findings) 
     }
 
     /** Adds all settings to brokers, which have none yet. */
-    static Expression<Brokers> write(Map<String, String> settings, Expression<Brokers> brokers) {
+    public static Expression<Brokers> write(Map<String, String> settings, Expression<Brokers> brokers) {
         return brokers.change(Brokers::config, "c", BrokerConfig.empty(), config -> {
             Expression<BrokerConfig> all = config;
             for (Map.Entry<String, String> setting : settings.entrySet()) {
@@ -173,7 +173,7 @@ record SettingOptions(KafkaVersion version, Choices choices, Findings findings) 
     }
 
     /** The value, unless no description can have it. */
-    static Optional<String> setting(Choices choices, Field field, String path, String key, String value) {
+    public static Optional<String> setting(Choices choices, Field field, String path, String key, String value) {
         return choices.take(
                 field,
                 path + ".config[" + key + "]",
@@ -182,7 +182,7 @@ record SettingOptions(KafkaVersion version, Choices choices, Findings findings) 
     }
 
     /** Without some settings, Kafka deletes records, or lets everybody in. */
-    void leave(String key, Field field, String reason) {
+    public void leave(String key, Field field, String reason) {
         boolean isIgnored = key.startsWith("log.") && find(key).isEmpty();
         if (PRECIOUS.matcher(key).matches() && !isIgnored) {
             findings.add("setting:" + key, field, reason);

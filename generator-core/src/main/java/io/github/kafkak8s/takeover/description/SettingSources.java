@@ -1,10 +1,10 @@
 package io.github.kafkak8s.takeover.description;
 
 import io.github.kafkak8s.takeover.input.Field;
-import io.github.kafkak8s.takeover.input.HiddenSettings;
-import io.github.kafkak8s.takeover.input.KafkaSet;
-import io.github.kafkak8s.takeover.input.KafkaSettings;
 import io.github.kafkak8s.takeover.input.Outcome;
+import io.github.kafkak8s.takeover.running.HiddenSettings;
+import io.github.kafkak8s.takeover.running.KafkaSet;
+import io.github.kafkak8s.takeover.running.KafkaSettings;
 import java.util.regex.Pattern;
 
 /** Files, scripts and sources of variables that may have settings which the input does not show. */

@@ -6,17 +6,17 @@ import io.github.kafkak8s.model.storage.Volume;
 import io.github.kafkak8s.model.unit.Size;
 import io.github.kafkak8s.takeover.input.Field;
 import io.github.kafkak8s.takeover.input.ImportException;
-import io.github.kafkak8s.takeover.input.KafkaSet;
 import io.github.kafkak8s.takeover.input.Outcome;
-import io.github.kafkak8s.takeover.input.Place;
 import io.github.kafkak8s.takeover.java.Expression;
+import io.github.kafkak8s.takeover.running.KafkaSet;
+import io.github.kafkak8s.takeover.running.Place;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The claims with the records: the same ones for new pods, and as large ones for a new cluster. */
-final class StorageOptions {
+public final class StorageOptions {
     private StorageOptions() {}
 
     /** The claims of these places, which have the names that they have now. */
@@ -40,7 +40,7 @@ final class StorageOptions {
     }
 
     /** Claims like the old ones, even if the records missed them. Empty if the pods have none, or the input lacks their size. */
-    static Optional<Expression<? extends Storage>> like(KafkaSet set) {
+    public static Optional<Expression<? extends Storage>> like(KafkaSet set) {
         List<Field> used = Place.of(set).stream()
                 .flatMap(place -> place.claim().stream())
                 .distinct()
@@ -66,7 +66,7 @@ final class StorageOptions {
                         template.keep("spec", "storageClassName").given());
     }
 
-    static Expression<? extends Storage> all(List<Expression<? extends Volume>> volumes) {
+    public static Expression<? extends Storage> all(List<Expression<? extends Volume>> volumes) {
         return volumes.size() == 1 ? volumes.get(0) : Expression.ofAll(Storage::jbod, volumes, Volume[]::new);
     }
 

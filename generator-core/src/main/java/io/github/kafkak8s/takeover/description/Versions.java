@@ -3,21 +3,21 @@ package io.github.kafkak8s.takeover.description;
 import io.github.kafkak8s.model.KafkaCluster;
 import io.github.kafkak8s.model.KafkaVersion;
 import io.github.kafkak8s.takeover.input.Field;
-import io.github.kafkak8s.takeover.input.ImageVersion;
 import io.github.kafkak8s.takeover.input.ImportException;
-import io.github.kafkak8s.takeover.input.KafkaSet;
 import io.github.kafkak8s.takeover.input.Outcome;
+import io.github.kafkak8s.takeover.running.ImageVersion;
+import io.github.kafkak8s.takeover.running.KafkaSet;
 import java.util.List;
 
 /** Which version of Kafka a description gets. */
-final class Versions {
+public final class Versions {
     private static final List<KafkaVersion> ALL = KafkaVersion.NEWEST;
     private static final KafkaVersion NEWEST = ALL.get(ALL.size() - 1);
 
     private Versions() {}
 
     /** The same, or the next one that there is: Kafka goes on with the data of older versions. */
-    static KafkaVersion of(KafkaSet set) {
+    public static KafkaVersion of(KafkaSet set) {
         Field image = set.container().at("image");
         ImageVersion running = set.version()
                 .orElseThrow(
@@ -36,7 +36,7 @@ final class Versions {
     }
 
     /** For a new cluster: the same, so that clients meet no other change. Any version will do if the image does not tell. */
-    static KafkaVersion next(KafkaSet set) {
+    public static KafkaVersion next(KafkaSet set) {
         return set.version()
                         .filter(running -> running.isBefore(NEWEST.major(), NEWEST.minor() + 1))
                         .isPresent()
@@ -45,7 +45,7 @@ final class Versions {
     }
 
     /** What somebody asked an operator for. */
-    static KafkaVersion of(Field version) {
+    public static KafkaVersion of(Field version) {
         if (!version.isPresent()) {
             return KafkaCluster.named("any").version();
         }

@@ -2,15 +2,15 @@ package io.github.kafkak8s.takeover.description;
 
 import io.github.kafkak8s.model.ZooKeeper;
 import io.github.kafkak8s.takeover.input.Field;
-import io.github.kafkak8s.takeover.input.KafkaSet;
 import io.github.kafkak8s.takeover.java.Expression;
+import io.github.kafkak8s.takeover.running.KafkaSet;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** ZooKeeper stays as it is, and brokers find it as before. */
-final class ZooKeeperOptions {
+public final class ZooKeeperOptions {
     /** What brokers need to get in, as settings and as variables of Bitnami's images. */
     private static final Pattern SECURITY = Pattern.compile(
             "zookeeper\\.(ssl\\..*|clientCnxnSocket|set\\.acl)|KAFKA_ZOOKEEPER_(PASSWORD|TLS_TRUSTSTORE_FILE|TLS_KEYSTORE_PASSWORD)");
@@ -30,7 +30,7 @@ final class ZooKeeperOptions {
     }
 
     /** An ensemble that exists. Kafka takes port 2181 where there is none, and the description wants it. */
-    static Expression<ZooKeeper.External> external(String connect) {
+    public static Expression<ZooKeeper.External> external(String connect) {
         int chroot = connect.contains("/") ? connect.indexOf('/') : connect.length();
         return Expression.of(
                 ZooKeeper::external,

@@ -41,12 +41,12 @@ public final class Field {
         return field;
     }
 
-    static Field missing(String path) {
+    public static Field missing(String path) {
         return new Field(path, 0, "");
     }
 
     /** Adds a part that the text of this field has, such as a line of a file. */
-    Field part(String key, int line, String text) {
+    public Field part(String key, int line, String text) {
         return entries.computeIfAbsent(key, same -> new Field(path + " " + key, line, text));
     }
 

@@ -1,2 +1,2 @@
-/** What a running installation says of itself: objects of Kubernetes, settings of Kafka, and the files of its brokers. */
+/** The files that people give to an import, field by field, and what becomes of each field. */
 package io.github.kafkak8s.takeover.input;

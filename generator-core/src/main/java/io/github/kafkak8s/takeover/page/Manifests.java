@@ -1,8 +1,8 @@
 package io.github.kafkak8s.takeover.page;
 
 import io.github.kafkak8s.layout.PruneAnnotations;
-import io.github.kafkak8s.takeover.input.KafkaSet;
 import io.github.kafkak8s.takeover.input.Shell;
+import io.github.kafkak8s.takeover.running.KafkaSet;
 import java.util.stream.Stream;
 
 /** Objects that {@code kubectl} applies, whatever made the old ones. */

@@ -6,11 +6,11 @@ import io.github.kafkak8s.model.KafkaCluster;
 import io.github.kafkak8s.model.companion.MirrorMaker;
 import io.github.kafkak8s.model.listener.Listener;
 import io.github.kafkak8s.model.listener.SecurityProtocol;
-import io.github.kafkak8s.takeover.input.Installations.Found;
-import io.github.kafkak8s.takeover.input.Installations.Resource;
-import io.github.kafkak8s.takeover.input.Installations.Workloads;
-import io.github.kafkak8s.takeover.input.Place;
 import io.github.kafkak8s.takeover.input.Shell;
+import io.github.kafkak8s.takeover.running.Installations.Found;
+import io.github.kafkak8s.takeover.running.Installations.Resource;
+import io.github.kafkak8s.takeover.running.Installations.Workloads;
+import io.github.kafkak8s.takeover.running.Place;
 import java.util.stream.Collectors;
 
 /** The steps to a new cluster next to the old one, whose records MirrorMaker copies. No command changes or deletes anything of the old one. */

@@ -1,8 +1,8 @@
 package io.github.kafkak8s.takeover.page;
 
-import io.github.kafkak8s.takeover.input.KafkaSet;
-import io.github.kafkak8s.takeover.input.OutsideServices;
 import io.github.kafkak8s.takeover.input.Shell;
+import io.github.kafkak8s.takeover.running.KafkaSet;
+import io.github.kafkak8s.takeover.running.OutsideServices;
 import java.util.List;
 import java.util.stream.Collectors;
 

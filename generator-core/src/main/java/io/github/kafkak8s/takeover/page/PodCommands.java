@@ -1,9 +1,9 @@
 package io.github.kafkak8s.takeover.page;
 
 import io.github.kafkak8s.takeover.input.Field;
-import io.github.kafkak8s.takeover.input.KafkaSet;
-import io.github.kafkak8s.takeover.input.OutsideServices;
 import io.github.kafkak8s.takeover.input.Shell;
+import io.github.kafkak8s.takeover.running.KafkaSet;
+import io.github.kafkak8s.takeover.running.OutsideServices;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;

@@ -8,8 +8,8 @@ import io.github.kafkak8s.model.KRaft;
 import io.github.kafkak8s.model.KafkaCluster;
 import io.github.kafkak8s.model.pod.Resources;
 import io.github.kafkak8s.takeover.input.Field;
-import io.github.kafkak8s.takeover.input.KafkaSet;
 import io.github.kafkak8s.takeover.input.Shell;
+import io.github.kafkak8s.takeover.running.KafkaSet;
 import java.util.List;
 import java.util.stream.Collectors;
 

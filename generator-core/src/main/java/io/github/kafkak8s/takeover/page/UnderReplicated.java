@@ -2,9 +2,9 @@ package io.github.kafkak8s.takeover.page;
 
 import io.github.kafkak8s.layout.Layout;
 import io.github.kafkak8s.model.listener.Inherited;
-import io.github.kafkak8s.takeover.input.KafkaListeners;
-import io.github.kafkak8s.takeover.input.KafkaSet;
 import io.github.kafkak8s.takeover.input.Shell;
+import io.github.kafkak8s.takeover.running.KafkaListeners;
+import io.github.kafkak8s.takeover.running.KafkaSet;
 import java.util.Optional;
 
 /**

@@ -79,9 +79,12 @@ final class MirrorSide implements AutoCloseable {
         return admin.listTopics().names().get();
     }
 
-    void write(String topic, long timestamp, List<String> values) {
+    void write(String topic, long timestamp, List<String> values) throws ExecutionException, InterruptedException {
         try (KafkaProducer<String, String> producer = producer(Map.of("max.request.size", 9_000_000))) {
-            values.forEach(value -> producer.send(new ProducerRecord<>(topic, 0, timestamp, null, value)));
+            for (String value : values) {
+                producer.send(new ProducerRecord<>(topic, 0, timestamp, null, value))
+                        .get();
+            }
         }
     }
 

@@ -1,6 +1,7 @@
-package io.github.kafkak8s.takeover.input;
+package io.github.kafkak8s.takeover.running;
 
 import io.github.kafkak8s.layout.Names;
+import io.github.kafkak8s.takeover.input.Field;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;

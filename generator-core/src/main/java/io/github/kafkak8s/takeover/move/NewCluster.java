@@ -1,4 +1,4 @@
-package io.github.kafkak8s.takeover.description;
+package io.github.kafkak8s.takeover.move;
 
 import io.github.kafkak8s.model.KRaft;
 import io.github.kafkak8s.model.KafkaCluster;
@@ -8,6 +8,9 @@ import io.github.kafkak8s.model.listener.Certificates;
 import io.github.kafkak8s.model.listener.Listener;
 import io.github.kafkak8s.model.listener.Security;
 import io.github.kafkak8s.model.pod.Image;
+import io.github.kafkak8s.takeover.description.Findings;
+import io.github.kafkak8s.takeover.description.OldListener;
+import io.github.kafkak8s.takeover.description.PasswordOptions;
 import io.github.kafkak8s.takeover.input.Outcome;
 import io.github.kafkak8s.takeover.java.Expression;
 import java.util.ArrayList;

@@ -1,4 +1,4 @@
-package io.github.kafkak8s.takeover.description;
+package io.github.kafkak8s.takeover.move;
 
 import io.github.kafkak8s.model.Brokers;
 import io.github.kafkak8s.model.KRaft;
@@ -10,12 +10,18 @@ import io.github.kafkak8s.model.storage.Claim;
 import io.github.kafkak8s.model.storage.Storage;
 import io.github.kafkak8s.model.storage.Volume;
 import io.github.kafkak8s.model.unit.Size;
+import io.github.kafkak8s.takeover.description.Findings;
+import io.github.kafkak8s.takeover.description.PlacementOptions;
+import io.github.kafkak8s.takeover.description.ResourceOptions;
+import io.github.kafkak8s.takeover.description.SettingOptions;
+import io.github.kafkak8s.takeover.description.StorageOptions;
+import io.github.kafkak8s.takeover.description.Versions;
 import io.github.kafkak8s.takeover.input.Field;
 import io.github.kafkak8s.takeover.input.ImportException;
-import io.github.kafkak8s.takeover.input.Installations;
-import io.github.kafkak8s.takeover.input.Installations.Resource;
 import io.github.kafkak8s.takeover.input.Outcome;
 import io.github.kafkak8s.takeover.java.Expression;
+import io.github.kafkak8s.takeover.running.Installations;
+import io.github.kafkak8s.takeover.running.Installations.Resource;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;

@@ -1,9 +1,10 @@
-package io.github.kafkak8s.takeover.description;
+package io.github.kafkak8s.takeover.move;
 
 import io.github.kafkak8s.model.KafkaCluster;
+import io.github.kafkak8s.takeover.description.Choices;
 import io.github.kafkak8s.takeover.input.ImportException;
-import io.github.kafkak8s.takeover.input.Installations.Resource;
 import io.github.kafkak8s.takeover.java.Expression;
+import io.github.kafkak8s.takeover.running.Installations.Resource;
 import java.util.Set;
 
 /** What somebody asked an operator for, as the description of a new cluster: no pod of an operator can be taken over. */

@@ -1,4 +1,4 @@
-package io.github.kafkak8s.takeover.input;
+package io.github.kafkak8s.takeover.running;
 
 import java.util.List;
 import java.util.Map;

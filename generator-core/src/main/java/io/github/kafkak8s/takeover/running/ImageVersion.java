@@ -1,4 +1,4 @@
-package io.github.kafkak8s.takeover.input;
+package io.github.kafkak8s.takeover.running;
 
 import java.util.Optional;
 import java.util.regex.Matcher;

@@ -1,12 +1,14 @@
-package io.github.kafkak8s.takeover.description;
+package io.github.kafkak8s.takeover.move;
 
 import io.github.kafkak8s.model.Brokers;
 import io.github.kafkak8s.model.KafkaCluster;
 import io.github.kafkak8s.model.provisioning.Topic;
+import io.github.kafkak8s.takeover.description.Choices;
+import io.github.kafkak8s.takeover.description.SettingOptions;
 import io.github.kafkak8s.takeover.input.Field;
-import io.github.kafkak8s.takeover.input.Installations.Resource;
 import io.github.kafkak8s.takeover.input.Outcome;
 import io.github.kafkak8s.takeover.java.Expression;
+import io.github.kafkak8s.takeover.running.Installations.Resource;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;

@@ -1,5 +1,7 @@
-package io.github.kafkak8s.takeover.input;
+package io.github.kafkak8s.takeover.running;
 
+import io.github.kafkak8s.takeover.input.Field;
+import io.github.kafkak8s.takeover.input.KubernetesObjects;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.regex.Matcher;

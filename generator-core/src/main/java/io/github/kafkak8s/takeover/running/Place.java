@@ -1,5 +1,6 @@
-package io.github.kafkak8s.takeover.input;
+package io.github.kafkak8s.takeover.running;
 
+import io.github.kafkak8s.takeover.input.Field;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

@@ -1,5 +1,9 @@
-package io.github.kafkak8s.takeover.input;
+package io.github.kafkak8s.takeover.running;
 
+import io.github.kafkak8s.takeover.input.Field;
+import io.github.kafkak8s.takeover.input.ImportException;
+import io.github.kafkak8s.takeover.input.KubernetesObjects;
+import io.github.kafkak8s.takeover.input.Shell;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -1,6 +1,7 @@
-package io.github.kafkak8s.takeover.input;
+package io.github.kafkak8s.takeover.running;
 
 import io.github.kafkak8s.model.pod.Image;
+import io.github.kafkak8s.takeover.input.Field;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;

@@ -1,5 +1,7 @@
-package io.github.kafkak8s.takeover.input;
+package io.github.kafkak8s.takeover.running;
 
+import io.github.kafkak8s.takeover.input.Field;
+import io.github.kafkak8s.takeover.input.Shell;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;

@@ -1,5 +1,6 @@
-package io.github.kafkak8s.takeover.input;
+package io.github.kafkak8s.takeover.running;
 
+import io.github.kafkak8s.takeover.input.Field;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

@@ -1,4 +1,4 @@
-package io.github.kafkak8s.takeover.description;
+package io.github.kafkak8s.takeover.move;
 
 import io.github.kafkak8s.model.Brokers;
 import io.github.kafkak8s.model.KafkaCluster;
@@ -14,10 +14,14 @@ import io.github.kafkak8s.model.storage.EmptyDir;
 import io.github.kafkak8s.model.storage.Storage;
 import io.github.kafkak8s.model.unit.Cpu;
 import io.github.kafkak8s.model.unit.Size;
+import io.github.kafkak8s.takeover.description.Findings;
+import io.github.kafkak8s.takeover.description.PlacementOptions;
+import io.github.kafkak8s.takeover.description.SettingOptions;
+import io.github.kafkak8s.takeover.description.ZooKeeperOptions;
 import io.github.kafkak8s.takeover.input.Field;
-import io.github.kafkak8s.takeover.input.Installations.Resource;
 import io.github.kafkak8s.takeover.input.Outcome;
 import io.github.kafkak8s.takeover.java.Expression;
+import io.github.kafkak8s.takeover.running.Installations.Resource;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;

@@ -1,11 +1,13 @@
-package io.github.kafkak8s.takeover.description;
+package io.github.kafkak8s.takeover.move;
 
 import io.github.kafkak8s.model.KafkaCluster;
 import io.github.kafkak8s.model.companion.MirrorMaker;
+import io.github.kafkak8s.takeover.description.Findings;
+import io.github.kafkak8s.takeover.description.OldListener;
 import io.github.kafkak8s.takeover.input.Field;
-import io.github.kafkak8s.takeover.input.Installations.Resource;
 import io.github.kafkak8s.takeover.input.Outcome;
 import io.github.kafkak8s.takeover.java.Expression;
+import io.github.kafkak8s.takeover.running.Installations.Resource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

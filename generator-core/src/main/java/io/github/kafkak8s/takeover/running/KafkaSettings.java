@@ -1,7 +1,9 @@
-package io.github.kafkak8s.takeover.input;
+package io.github.kafkak8s.takeover.running;
 
 import io.github.kafkak8s.check.keys.BrokerKeys;
 import io.github.kafkak8s.model.KafkaVersion;
+import io.github.kafkak8s.takeover.input.Field;
+import io.github.kafkak8s.takeover.input.Outcome;
 import java.io.IOException;
 import java.io.StringReader;
 import java.util.Comparator;
