@@ -58,9 +58,12 @@ class InputTest {
 
     @Test
     void anObjectOfAnotherApiGroupDoesNotCount() {
-        String knative =
-                "apiVersion: serving.knative.dev/v1\nkind: Service\nmetadata: {name: kafka-headless, namespace: demo}\n"
-                        + "spec: {clusterIP: 10.0.0.1}\n";
+        String knative = """
+                apiVersion: serving.knative.dev/v1
+                kind: Service
+                metadata: {name: kafka-headless, namespace: demo}
+                spec: {clusterIP: 10.0.0.1}
+                """;
         Import.Result result = GOOD.text(knative).plus(GOOD.objects()).run();
 
         assertThat(result.cluster()).isEqualTo(GOOD.run().cluster());

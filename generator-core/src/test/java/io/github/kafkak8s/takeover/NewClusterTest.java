@@ -143,11 +143,16 @@ class NewClusterTest {
     @Test
     void aQuorumAcrossPoolsKeepsThreeControllers() {
         Attempt one = Attempt.of("cases/strimzi-other-port").replace("replicas: 3", "replicas: 1");
-        String pool =
-                "apiVersion: kafka.strimzi.io/v1\nkind: KafkaNodePool\nmetadata: {name: %s, labels: {strimzi.io/cluster: orders}}\n"
-                        + "spec: {replicas: 1, roles: [controller, broker]}\n";
+        String pool = """
+                apiVersion: kafka.strimzi.io/v1
+                kind: KafkaNodePool
+                metadata: {name: NAME, labels: {strimzi.io/cluster: orders}}
+                spec: {replicas: 1, roles: [controller, broker]}
+                """;
 
-        assertThat(one.plus(pool.formatted("b")).plus(pool.formatted("c")).source())
+        assertThat(one.plus(pool.replace("NAME", "b"))
+                        .plus(pool.replace("NAME", "c"))
+                        .source())
                 .contains("KRaft.dedicated(3)");
     }
 
