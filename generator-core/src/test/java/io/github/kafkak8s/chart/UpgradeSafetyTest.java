@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.github.kafkak8s.chart.values.ChartValue;
 import io.github.kafkak8s.chart.values.trees.Trees;
+import io.github.kafkak8s.check.Check;
 import io.github.kafkak8s.layout.Layout;
 import io.github.kafkak8s.model.KafkaCluster;
 import io.github.kafkak8s.yaml.Yaml;
@@ -60,8 +61,12 @@ class UpgradeSafetyTest {
                 announced.add(value.path());
             }
             for (Object setting : FreshSettings.some(value, turn)) {
-                SortedMap<String, Object> after =
-                        immutable(name, defaults.with(value, setting).cluster());
+                KafkaCluster changed = defaults.with(value, setting).cluster();
+                // Random users can share a Secret, which the chart refuses.
+                if (value.path().equals("users") && !Check.problems(changed).isEmpty()) {
+                    continue;
+                }
+                SortedMap<String, Object> after = immutable(name, changed);
                 // What is gone, such as the policies that a flag turns off, is deleted and not updated.
                 after.keySet().retainAll(before.keySet());
                 SortedMap<String, Object> common = new TreeMap<>(before);

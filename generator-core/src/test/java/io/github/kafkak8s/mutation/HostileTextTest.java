@@ -160,8 +160,7 @@ class HostileTextTest {
         if (isInScript && !PLAIN.matcher(hostile).matches()) {
             return "a shell reads it";
         }
-        UnaryOperator<String> fold =
-                IN_ANY_CASE.contains(text.name()) ? leaf -> leaf.toLowerCase(Locale.ROOT) : UnaryOperator.identity();
+        UnaryOperator<String> fold = fold(text);
         // A folder without a name is the one above.
         String named =
                 hostile.isEmpty() ? "/?" + Pattern.quote(fold.apply(harmless)) : Pattern.quote(fold.apply(harmless));
@@ -170,6 +169,15 @@ class HostileTextTest {
                         before,
                         leaf -> fold.apply(leaf).replaceAll(named, Matcher.quoteReplacement(fold.apply(hostile)))),
                 replaced(after, fold));
+    }
+
+    /** Undoes the other spellings in which a text is rendered. */
+    private static UnaryOperator<String> fold(FreeText text) {
+        if (text.name().equals("InSecret.users")) {
+            // The name of a variable has the codes of the characters that a shell does not allow there.
+            return leaf -> leaf.replace("_2e", ".").replace("_2d", "-").replace("_5f", "_");
+        }
+        return IN_ANY_CASE.contains(text.name()) ? leaf -> leaf.toLowerCase(Locale.ROOT) : UnaryOperator.identity();
     }
 
     private static SortedMap<String, String> replaced(SortedMap<String, String> leaves, UnaryOperator<String> change) {

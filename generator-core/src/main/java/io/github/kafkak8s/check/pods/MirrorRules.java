@@ -64,6 +64,7 @@ final class MirrorRules {
             if (!parts.matches() || Integer.parseInt(parts.group("port")) > 65_535) {
                 problems.add("\"" + address + "\" is not a host with a port. Use e.g. \"kafka.old.svc:9092\","
                         + " and commas between several addresses.");
+                return;
             } else if (isOwn(layout, TlsSecret.host(address.strip()).toLowerCase(Locale.ROOT))) {
                 problems.add(
                         "\"" + address + "\" is an address of the described cluster, which MirrorMaker copies into."
