@@ -60,7 +60,7 @@ public final class Generator {
         DecoratedResources resources = new DecoratedResources(decorations);
         KafkaCluster pulled = RegistryMirror.applied(cluster);
         return Manifests.of(
-                pulled, resources.of(pulled), resources.facts(pulled), environments, RegistryMirror.sources(cluster));
+                pulled, resources.of(pulled), resources.summary(pulled), environments, RegistryMirror.sources(cluster));
     }
 
     /**
@@ -123,7 +123,7 @@ public final class Generator {
                                     new Problem(problem.path(), "with other values of the chart: " + problem.message()))
                             .toList());
         } catch (Unexplained e) {
-            if (resources.facts(cluster).isEmpty()) {
+            if (resources.summary(cluster).isEmpty()) {
                 throw e;
             }
             throw new InvalidClusterException(

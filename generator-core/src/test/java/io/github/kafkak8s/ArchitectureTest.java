@@ -6,7 +6,6 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyP
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.methods;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
-import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.base.DescribedPredicate;
@@ -44,18 +43,21 @@ class ArchitectureTest {
             yaml
             config.versions  model
             config           model layout facts config.versions
-            check            records model layout rewrite config yaml config.versions
-            resources        model layout config yaml
+            scripts          model layout config
+            containers       model layout config scripts
+            check            records model layout rewrite config scripts containers yaml config.versions
+            resources        model layout config scripts containers yaml
             decorate         model layout check resources yaml
-            manifests        model layout config check resources yaml config.versions
+            pages            model layout config scripts containers check resources yaml config.versions
+            manifests        model layout config check resources pages yaml
             chart.template   yaml
             chart.discovery  chart.template
-            chart.values     records model layout rewrite config check resources yaml chart.discovery chart.template
-            chart.frame      model layout rewrite facts config check resources yaml chart.discovery chart.values config.versions
-            chart            records model layout rewrite config resources yaml chart.template chart.discovery chart.values chart.frame
+            chart.values     records model layout rewrite config scripts containers check resources yaml chart.discovery chart.template
+            chart.frame      model layout rewrite facts config scripts containers check resources yaml chart.discovery chart.values config.versions
+            chart            records model layout rewrite config scripts containers resources yaml chart.template chart.discovery chart.values chart.frame
             changes          records model layout facts check yaml config.versions
             plan             layout facts yaml changes
-            takeover         records model layout config check yaml
+            takeover         records model layout config scripts containers check yaml
             output           model layout
             """;
 
@@ -218,13 +220,12 @@ class ArchitectureTest {
             .haveRawParameterTypes(
                     DescribedPredicate.describe("API", types -> types.stream().allMatch(API)));
 
+    /** The model has one cycle, through {@code ClusterUse}. Its packages are public API, so its classes cannot move. */
     @ArchTest
-    static final ArchRule NO_CYCLES =
-            slices().matching(ROOT + ".(*)..").should().beFreeOfCycles();
-
-    @ArchTest
-    static final ArchRule NO_CYCLES_OF_CHANGES =
-            slices().matching(ROOT + ".changes.(*)..").should().beFreeOfCycles();
+    static void noPackageIsInACycle(JavaClasses classes) {
+        assertThat(PackageCycles.of(classes.that(not(resideInAPackage(ROOT + ".model..")))))
+                .isEmpty();
+    }
 
     private static ArchRule room(String name, String... known) {
         String[] packages = new String[known.length];

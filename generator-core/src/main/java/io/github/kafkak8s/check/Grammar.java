@@ -1,5 +1,6 @@
 package io.github.kafkak8s.check;
 
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -37,5 +38,12 @@ public final class Grammar {
                     .collect(Collectors.joining())
             + ")";
 
+    private static final Pattern ADDRESS = Pattern.compile(IPV4 + "|" + IPV6 + "|::");
+
     private Grammar() {}
+
+    /** Whether a text is an IPv4 or IPv6 address. */
+    public static boolean isAddress(String text) {
+        return ADDRESS.matcher(text).matches();
+    }
 }

@@ -1,6 +1,5 @@
 package io.github.kafkak8s.check;
 
-import io.github.kafkak8s.check.keys.Secrets;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -26,7 +25,7 @@ public final class LabelRules {
             key(problems.at("[" + key + "]"), key);
             text(problems.at("[" + key + "]"), value);
             problems.addIf(
-                    Secrets.isIn(value),
+                    SecretPatterns.isIn(value),
                     "[" + key + "]",
                     "looks like a secret, and would end up in Git. Store it in a Kubernetes Secret, and refer to"
                             + " that Secret if your tool supports it. Anyone who can view an object can read its annotations.");

@@ -168,7 +168,7 @@ public final class NameRules {
             }
             for (PodSet brokers : withServices(layout, listener)) {
                 // QuorumRules refuses more brokers, whose names might not fit into memory.
-                int count = Math.min(brokers.group().count(), QuorumRules.MOST_BROKERS);
+                int count = Math.min(brokers.group().count(), Layout.MOST_BROKERS);
                 for (int ordinal = 0; ordinal < count; ordinal++) {
                     unique(problems, services, path, Names.service(brokers.pod(ordinal), listener));
                 }
@@ -191,7 +191,7 @@ public final class NameRules {
     }
 
     /** The same for what has other limits to its length. */
-    static boolean grammar(Problems problems, String name) {
+    public static boolean grammar(Problems problems, String name) {
         boolean matches = LABEL.matcher(name).matches();
         problems.addIf(
                 !matches,

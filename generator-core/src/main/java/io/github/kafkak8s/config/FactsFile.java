@@ -17,10 +17,10 @@ import java.util.stream.Collectors;
  * {@code facts.properties}: what updates compare, so that they need not guess it from scripts. Pods do not read it, so a change of it restarts
  * none.
  */
-final class FactsFile {
+public final class FactsFile {
     private FactsFile() {}
 
-    static String of(PodSet podSet) {
+    public static String of(PodSet podSet) {
         Map<String, String> facts = new TreeMap<>(connections(podSet).facts());
         facts.put(Fact.FORMAT.key(), Integer.toString(RenderedFormat.CURRENT));
         if (podSet.isKafka()) {

@@ -1,5 +1,7 @@
 package io.github.kafkak8s.config;
 
+import io.github.kafkak8s.layout.PodNames;
+import io.github.kafkak8s.layout.PodPaths;
 import io.github.kafkak8s.layout.PodSet;
 import io.github.kafkak8s.layout.Port;
 import io.github.kafkak8s.model.KafkaCluster;
@@ -14,6 +16,8 @@ import io.github.kafkak8s.model.companion.Monitoring.Detail;
  */
 public final class JmxExporterConfig {
     public static final String FILE = "jmx-exporter.yaml";
+    /** The mount path of the user's own configuration of the exporter. */
+    public static final String OWN_DIR = "/etc/" + PodNames.JMX_RULES;
 
     private static final String TOPIC_OBJECTS = """
               - kafka.server:type=BrokerTopicMetrics,name=MessagesInPerSec,topic=*
@@ -125,6 +129,11 @@ public final class JmxExporterConfig {
 
     private JmxExporterConfig() {}
 
+    /** The path of the exporter's configuration. The generated file stays in the ConfigMap, for pods that have not restarted yet. */
+    public static String path(KafkaCluster cluster) {
+        return (cluster.monitoring().exporterConfig().isPresent() ? OWN_DIR : PodPaths.CONFIG_DIR) + "/" + FILE;
+    }
+
     /** Content of the file; the sidecar is also told where Kafka's JMX is. */
     public static String of(PodSet podSet) {
         KafkaCluster cluster = podSet.cluster();
@@ -160,7 +169,7 @@ public final class JmxExporterConfig {
     }
 
     /** Kafka's options to serve JMX to other containers of the pod and to nobody else. */
-    static String jmxOptions() {
+    public static String jmxOptions() {
         return "-Dcom.sun.management.jmxremote.host=" + LOOPBACK
                 + " -Dcom.sun.management.jmxremote.port=" + Port.JMX
                 + " -Dcom.sun.management.jmxremote.rmi.port=" + Port.JMX

@@ -1,5 +1,6 @@
 package io.github.kafkak8s.config;
 
+import io.github.kafkak8s.layout.PodPaths;
 import io.github.kafkak8s.layout.PodSet;
 import io.github.kafkak8s.model.KafkaCluster;
 import io.github.kafkak8s.model.LogFormat;
@@ -22,7 +23,7 @@ public final class LoggingConfig {
     public static final String LOGBACK_PROPERTY = "logback.configurationFile";
 
     /** Logback has this encoder since 1.3.8. */
-    static final String LOGBACK = """
+    public static final String LOGBACK = """
             <!-- Rendered by kafka-k8s: to the container's output only. -->
             <configuration>
               <appender name="stdout" class="ch.qos.logback.core.ConsoleAppender">
@@ -91,7 +92,7 @@ public final class LoggingConfig {
     }
 
     /** Whether these are ZooKeeper servers that read {@link #LOGBACK_FILE}. */
-    static boolean hasLogback(PodSet podSet) {
+    public static boolean hasLogback(PodSet podSet) {
         return !podSet.isKafka() && podSet.cluster().pods().zooKeeperLogFormat() == LogFormat.JSON;
     }
 
@@ -115,7 +116,7 @@ public final class LoggingConfig {
 
     /** The option of the JVM that names the file. */
     public static String option(KafkaCluster cluster) {
-        String path = StartScripts.CONFIG_DIR + "/" + file(cluster);
+        String path = PodPaths.CONFIG_DIR + "/" + file(cluster);
         return log4j1(cluster) ? "-Dlog4j.configuration=file:" + path : "-Dlog4j2.configurationFile=" + path;
     }
 

@@ -5,11 +5,13 @@ import io.github.kafkak8s.layout.DataVolume;
 import io.github.kafkak8s.layout.Endpoint;
 import io.github.kafkak8s.layout.Layout;
 import io.github.kafkak8s.layout.PodSet;
+import io.github.kafkak8s.layout.Port;
 import io.github.kafkak8s.layout.Racks;
 import io.github.kafkak8s.layout.RenderedKeys;
 import io.github.kafkak8s.layout.Replication;
 import io.github.kafkak8s.model.KafkaCluster;
 import io.github.kafkak8s.model.placement.Rack;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -26,6 +28,9 @@ import java.util.stream.Stream;
 
 /** {@code server.properties} of brokers and controllers, without the lines that differ between their pods. */
 public final class ServerProperties {
+    /** The key of the addresses that a server tells its clients. */
+    public static final String ADVERTISED = "advertised.listeners";
+
     private static final String LOG_DIRS = EffectiveConfig.LOG_DIRS;
     public static final String ZOOKEEPER_TIMEOUT = "zookeeper.connection.timeout.ms";
     /** Longer than Kafka's own 18 seconds: ZooKeeper may start at the same time. */
@@ -92,9 +97,29 @@ public final class ServerProperties {
         return OWNED.contains(key) && !value.equals(SWITCHES.get(key));
     }
 
+    /** The keys that differ between the pods of a set, in the order in which {@code start.sh} appends them. */
+    public static List<String> perPodKeys(PodSet podSet) {
+        List<String> keys = new ArrayList<>(List.of(podSet.isWithKRaft() ? "node.id" : "broker.id"));
+        if (!advertised(podSet).isEmpty()) {
+            keys.add(ADVERTISED);
+        }
+        if (Racks.isZone(podSet)) {
+            keys.add(Racks.KEY);
+        }
+        return keys;
+    }
+
+    /** The endpoints in {@link #ADVERTISED}. With TLS, tools connect to a controller's advertised name and verify it. */
+    public static List<Endpoint> advertised(PodSet podSet) {
+        return podSet.endpoints().stream()
+                .filter(endpoint -> podSet.layout().hasCertificates()
+                        || !endpoint.port().name().equals(Port.CONTROLLER.name()))
+                .toList();
+    }
+
     /** The settings of a pod set, with the users' own last. */
     public static String of(PodSet podSet) {
-        String perPod = String.join(", ", StartScripts.perPod(podSet).keySet()).replaceFirst(", ([^,]+)$", " and $1");
+        String perPod = String.join(", ", perPodKeys(podSet)).replaceFirst(", ([^,]+)$", " and $1");
         StringBuilder text = new StringBuilder("# Rendered by kafka-k8s. start.sh adds " + perPod + ".\n");
         section(text, "Coordination", coordination(podSet));
         section(text, "Listeners", listeners(podSet));

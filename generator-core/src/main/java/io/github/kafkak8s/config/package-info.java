@@ -1,2 +1,2 @@
-/** The text files that pods read: server.properties, zoo.cfg, start scripts, logging and metrics rules. */
+/** The settings files that pods read: server.properties, zoo.cfg, mm2.properties, logging and the JMX exporter's rules. */
 package io.github.kafkak8s.config;

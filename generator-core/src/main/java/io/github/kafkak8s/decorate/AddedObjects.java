@@ -3,7 +3,7 @@ package io.github.kafkak8s.decorate;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Namespaced;
 import io.github.kafkak8s.check.Grammar;
-import io.github.kafkak8s.check.keys.Secrets;
+import io.github.kafkak8s.check.SecretPatterns;
 import io.github.kafkak8s.model.KafkaCluster;
 import io.github.kafkak8s.yaml.Part;
 import io.github.kafkak8s.yaml.Yaml;
@@ -65,7 +65,7 @@ final class AddedObjects {
                         + "]: is not a valid key. Use at most 253 letters, digits, \"-\", \"_\" and \".\", and do not start with"
                         + " \"..\".");
             }
-            if (Secrets.isVariable(key, data.at(key).text())) {
+            if (SecretPatterns.isVariable(key, data.at(key).text())) {
                 return Optional.of("data[" + key
                         + "]: seems to contain a secret, which would end up in Git. Store it in a Kubernetes Secret,"
                         + " and refer to the Secret by name.");

@@ -39,8 +39,8 @@ public final class DecoratedResources {
         return run.resources();
     }
 
-    /** What the decorations changed and added, as sentences for reviewers; empty if there are none. */
-    public List<String> facts(KafkaCluster cluster) {
+    /** Sentences for reviewers that list the changed and added objects; empty without decorations. */
+    public List<String> summary(KafkaCluster cluster) {
         Decorations own = decorations(cluster);
         if (own.steps().isEmpty()) {
             return List.of();
@@ -51,17 +51,17 @@ public final class DecoratedResources {
                 .collect(Collectors.partitioningBy(
                         run.generated()::containsKey,
                         Collectors.mapping(title -> "`" + title + "`", Collectors.joining(", "))));
-        List<String> facts = new ArrayList<>();
+        List<String> summary = new ArrayList<>();
         if (!titles.get(true).isEmpty()) {
-            facts.add("Decorations changed: " + titles.get(true) + ".");
+            summary.add("Decorations changed: " + titles.get(true) + ".");
         }
         if (!titles.get(false).isEmpty()) {
-            facts.add("Decorations added: " + titles.get(false) + ".");
+            summary.add("Decorations added: " + titles.get(false) + ".");
         }
         run.lowerSecurity()
-                .ifPresent(level -> facts.add("The Namespace enforces Pod Security `" + level
+                .ifPresent(level -> summary.add("The Namespace enforces Pod Security `" + level
                         + "`, because decorated pods need more than `restricted` allows."));
-        return facts;
+        return summary;
     }
 
     /** Every problem of the decorations of a valid description, always in the same order. */

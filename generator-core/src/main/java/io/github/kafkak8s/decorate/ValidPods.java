@@ -1,7 +1,7 @@
 package io.github.kafkak8s.decorate;
 
 import io.fabric8.kubernetes.api.model.Quantity;
-import io.github.kafkak8s.check.keys.Secrets;
+import io.github.kafkak8s.check.SecretPatterns;
 import io.github.kafkak8s.model.pod.Image;
 import io.github.kafkak8s.yaml.Part;
 import java.math.BigDecimal;
@@ -151,7 +151,7 @@ record ValidPods(PodTree pod, List<String> broken) {
     private void secret(Part variable, String of) {
         String name = variable.at("name").text();
         if (!variable.at("value").isEmpty()
-                && Secrets.isVariable(name, variable.at("value").text())) {
+                && SecretPatterns.isVariable(name, variable.at("value").text())) {
             broken.add(
                     "env " + name + of
                             + ": looks like a secret, and would end up in Git. Store it in a Kubernetes Secret, and use secretKeyRef.");

@@ -20,6 +20,9 @@ import java.util.stream.Stream;
 
 /** What runs for a description: its pods, also for one with problems, since the rules read it. */
 public final class Layout {
+    /** The most brokers that a cluster may have, in all pools together. */
+    public static final int MOST_BROKERS = 1000;
+
     private final KafkaCluster cluster;
     private final Optional<PodSet> zooKeeper;
     private final Optional<PodSet> controllers;

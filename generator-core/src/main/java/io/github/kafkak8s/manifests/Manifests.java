@@ -1,8 +1,11 @@
 package io.github.kafkak8s.manifests;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.github.kafkak8s.config.security.ClientProperties;
 import io.github.kafkak8s.layout.Layout;
 import io.github.kafkak8s.model.KafkaCluster;
+import io.github.kafkak8s.pages.OperationsPage;
+import io.github.kafkak8s.pages.ReviewPage;
 import io.github.kafkak8s.resources.ResourceSet;
 import io.github.kafkak8s.resources.provisioning.Jobs;
 import io.github.kafkak8s.yaml.Yaml;
@@ -38,14 +41,14 @@ public final class Manifests {
     /**
      * Text by file name. The names sort in the order in which to apply the objects.
      *
-     * @param facts sentences for reviewers, beside those that follow from the description
+     * @param remarks sentences for reviewers, beside those that follow from the description
      * @param environments descriptions of the same cluster, by environment, to compare them
      * @param mirrored where a mirror gets each image from, by its name there; empty without a mirror
      */
     public static SortedMap<String, String> of(
             KafkaCluster cluster,
             ResourceSet resources,
-            List<String> facts,
+            List<String> remarks,
             SortedMap<String, KafkaCluster> environments,
             Map<String, String> mirrored) {
         SortedMap<String, String> files = new TreeMap<>();
@@ -58,11 +61,11 @@ public final class Manifests {
             trees.add(tree);
             files.put(name, Yaml.writeInOrder(tree));
         }
-        files.putAll(ClientFiles.of(Layout.of(cluster)));
+        files.putAll(ClientProperties.of(Layout.of(cluster)));
         files.put("kustomization.yaml", kustomization(applied));
         files.put(ImageList.FILE, ImageList.of(trees, mirrored));
         files.put(OperationsPage.FILE, OperationsPage.of(Layout.of(cluster)));
-        files.put("README.md", ReviewPage.of(cluster, resources, facts, environments));
+        files.put("README.md", ReviewPage.of(cluster, resources, remarks, environments));
         return files;
     }
 

@@ -1,2 +1,2 @@
-/** Kubernetes objects → files to commit: one object each, a kustomization and a page for reviewers. */
+/** Turns Kubernetes objects into the files to commit: one file for each object, a kustomization, and the pages. */
 package io.github.kafkak8s.manifests;

@@ -35,7 +35,7 @@ import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
-/** Asks one of the two clusters. Each failure is a {@link Problem} that names the cluster. */
+/** Asks one of the two clusters. Each failure is a {@link ComparisonException} that names the cluster. */
 final class Cluster implements AutoCloseable {
     private final String name;
     private final Duration patience;
@@ -179,7 +179,8 @@ final class Cluster implements AutoCloseable {
                 left = now;
                 advanced = System.nanoTime();
             } else if (System.nanoTime() - advanced > patience.toNanos()) {
-                throw new Problem(name + " returns no records of " + Report.some(open.keySet()) + ".", false);
+                throw new ComparisonException(
+                        name + " returns no records of " + ComparisonReport.some(open.keySet()) + ".", false);
             }
         }
         return null;
@@ -207,32 +208,32 @@ final class Cluster implements AutoCloseable {
         }
     }
 
-    private Problem problem(Throwable failure) {
+    private ComparisonException problem(Throwable failure) {
         String reason = failure.getMessage();
         if (failure instanceof AuthenticationException) {
             Throwable cause = failure.getCause();
-            return new Problem(
+            return new ComparisonException(
                     name
                             + " refuses the login, or its certificate is not trusted. Check the Secrets, the user and the mechanism."
                             + " Kafka reports: " + (cause == null ? reason : cause.getMessage()),
                     true);
         }
         if (failure instanceof AuthorizationException) {
-            return new Problem(
+            return new ComparisonException(
                     name + " denies access. Add ACLs for MirrorMaker's user. Kafka reports: " + reason, true);
         }
         if (failure instanceof UnsupportedVersionException) {
-            return new Problem(
+            return new ComparisonException(
                     name + " is too old for this image. Use the image of Kafka 3.9. Kafka reports: " + reason, true);
         }
         if (failure instanceof TimeoutException || String.valueOf(reason).startsWith("No resolvable bootstrap")) {
-            return new Problem(
+            return new ComparisonException(
                     name
                             + " does not answer. Check the address, the NetworkPolicies, and whether the listener requires TLS or a login.",
                     false);
         }
         return failure.getCause() == null
-                ? new Problem(name + " cannot be read. Kafka reports: " + reason, false)
+                ? new ComparisonException(name + " cannot be read. Kafka reports: " + reason, false)
                 : problem(failure.getCause());
     }
 

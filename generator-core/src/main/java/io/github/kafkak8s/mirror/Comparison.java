@@ -44,7 +44,7 @@ public final class Comparison {
                 case "wait" -> await();
                 default -> status();
             };
-        } catch (Problem problem) {
+        } catch (ComparisonException problem) {
             print(List.of(problem.getMessage()));
             return 2;
         }
@@ -53,7 +53,7 @@ public final class Comparison {
     private int reach() {
         try (Cluster source = new Cluster(file, "old", patience);
                 Cluster target = new Cluster(file, "new", patience)) {
-            Topics topics = Topics.of(source, target);
+            TopicComparison topics = TopicComparison.of(source, target);
             topics.requireProgress(file);
             topics.markSource();
         }
@@ -62,7 +62,7 @@ public final class Comparison {
     }
 
     private int status() throws InterruptedException {
-        Report report = compare();
+        ComparisonReport report = compare();
         print(report.lines());
         return report.isEqual() ? 0 : 1;
     }
@@ -73,7 +73,7 @@ public final class Comparison {
         // Without a reader, this JVM would only take memory from MirrorMaker.
         while (!out.checkError()) {
             try {
-                Report report = compare();
+                ComparisonReport report = compare();
                 if (!report.isEqual() || report.readAgain() < least) {
                     least = report.isEqual() ? report.readAgain() : Long.MAX_VALUE;
                     shrunk = System.nanoTime();
@@ -87,7 +87,7 @@ public final class Comparison {
                         report.isEqual()
                                 ? List.of("All records are copied. Waiting for the last offsets of groups.")
                                 : report.lines());
-            } catch (Problem problem) {
+            } catch (ComparisonException problem) {
                 if (problem.lasts()) {
                     throw problem;
                 }
@@ -99,17 +99,17 @@ public final class Comparison {
     }
 
     /** With new clients each time, because a client that cannot resolve an address cannot even be created. */
-    private Report compare() throws InterruptedException {
-        Report report = new Report();
+    private ComparisonReport compare() throws InterruptedException {
+        ComparisonReport report = new ComparisonReport();
         try (Cluster source = new Cluster(file, "old", patience);
                 Cluster target = new Cluster(file, "new", patience)) {
-            Topics topics = Topics.of(source, target);
+            TopicComparison topics = TopicComparison.of(source, target);
             List<TopicPartition> partitions = topics.compare(file, report);
             Progress progress = new Progress(target, topics.ofTarget());
             Records records = Records.of(source, target, progress, partitions);
             Set<TopicPartition> complete = records.compare(source, report);
             topics.expired(records.copies(), complete, report);
-            int groups = new Groups(source, target, records, complete, report).compare(file);
+            int groups = new GroupComparison(source, target, records, complete, report).compare(file);
             Thread.sleep(pause.toMillis());
             source.ends(partitions).forEach((partition, end) -> {
                 if (end != records.old().get(partition).end()) {
@@ -123,8 +123,8 @@ public final class Comparison {
                     partitions.stream().map(TopicPartition::topic).distinct().count();
             report.note(
                     report.isEqual()
-                            ? "Equal: " + Report.count(names, "topic") + " and "
-                                    + Report.count(groups, "consumer group") + "."
+                            ? "Equal: " + ComparisonReport.count(names, "topic") + " and "
+                                    + ComparisonReport.count(groups, "consumer group") + "."
                             : "Not equal.");
         }
         return report;

@@ -62,7 +62,8 @@ final class Progress {
     /** The last value of each key of a compacted topic. */
     private SortedMap<String, String> latest(String topic) {
         SortedMap<String, String> values = new TreeMap<>();
-        List<TopicPartition> partitions = topics.containsKey(topic) ? Topics.partitions(topics.get(topic)) : List.of();
+        List<TopicPartition> partitions =
+                topics.containsKey(topic) ? TopicComparison.partitions(topics.get(topic)) : List.of();
         target.read(target.spans(partitions), (partition, record) -> {
             String key = new String(record.key(), StandardCharsets.UTF_8);
             if (record.value() == null) {

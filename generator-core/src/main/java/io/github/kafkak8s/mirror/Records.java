@@ -23,7 +23,7 @@ record Records(Map<TopicPartition, Span> old, Map<TopicPartition, Long> copied, 
     }
 
     /** Returns the partitions whose copy is complete. */
-    Set<TopicPartition> compare(Cluster source, Report report) {
+    Set<TopicPartition> compare(Cluster source, ComparisonReport report) {
         Set<TopicPartition> complete = new HashSet<>(old.keySet());
         Map<TopicPartition, Span> rests = new HashMap<>();
         old.forEach((partition, span) -> {
@@ -47,7 +47,8 @@ record Records(Map<TopicPartition, Span> old, Map<TopicPartition, Long> copied, 
         long sum = behind.values().stream().mapToLong(Long::longValue).sum();
         for (TopicPartition partition : behind.keySet()) {
             complete.remove(partition);
-            report.differs("Not yet copied: up to " + Report.count(sum, "record") + " of %s.", partition.topic());
+            report.differs(
+                    "Not yet copied: up to " + ComparisonReport.count(sum, "record") + " of %s.", partition.topic());
         }
         return complete;
     }

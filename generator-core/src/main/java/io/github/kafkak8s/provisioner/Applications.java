@@ -100,7 +100,7 @@ final class Applications {
             if (user != null) {
                 unsettled.remove(user);
             }
-        } catch (Problem e) {
+        } catch (ProvisioningException e) {
             report.problem("application " + application.name() + ": " + e.getMessage());
         } catch (IOException e) {
             report.problem("application " + application.name() + ": cannot read " + e.getMessage());
@@ -157,15 +157,16 @@ final class Applications {
 
     private static void refuseOthers(Secret secret, String owner, String cluster) {
         if (!owner.isEmpty() && !owner.equals(cluster)) {
-            throw new Problem("Secret " + secret.title() + " is already used by an application of the cluster " + owner
-                    + ". Give one of the applications another Secret with secret(…)");
+            throw new ProvisioningException(
+                    "Secret " + secret.title() + " is already used by an application of the cluster " + owner
+                            + ". Give one of the applications another Secret with secret(…)");
         }
     }
 
     /** Somebody else made such a user, and clients run with his password. */
     private void refuseStrangers(String user, String difference) {
         if (passwords.has(user) && !managed.contains(user)) {
-            throw new Problem("Kafka has a password for user " + user + " but " + difference
+            throw new ProvisioningException("Kafka has a password for user " + user + " but " + difference
                     + ". A new password would cut off running clients. Put the current password into the Secret, or delete it from Kafka with "
                     + AclCommand.TOOL.replace("%s", "configs")
                     + " --alter --entity-type users --entity-name "

@@ -49,9 +49,10 @@ final class Features {
                     throw e;
                 }
                 if (System.nanoTime() > end) {
-                    throw new Problem("Kafka " + described.get("version") + " cannot be finalized: " + reason
-                            + ". Upgrade all brokers and controllers, and unregister removed brokers with"
-                            + " kafka-cluster.sh. Then run this Job again");
+                    throw new ProvisioningException(
+                            "Kafka " + described.get("version") + " cannot be finalized: " + reason
+                                    + ". Upgrade all brokers and controllers, and unregister removed brokers with"
+                                    + " kafka-cluster.sh. Then run this Job again");
                 }
                 if (!reason.equals(last)) {
                     report.say("waiting: " + reason);

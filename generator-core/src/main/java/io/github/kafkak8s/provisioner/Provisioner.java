@@ -75,7 +75,7 @@ public final class Provisioner {
             Map<String, Object> settings = settings();
             Rebalancing described = Rebalancing.read(file);
             int staying = described.staying().size();
-            new Brokers(settings, report)
+            new StartingBrokers(settings, report)
                     .await(described.brokers().size(), staying, "replicas are to be on", patience());
             try (Admin admin = Admin.create(settings)) {
                 new ReplicaMoves(admin, report, file, folder("TOPICS", "topics"), patience()).run();
@@ -91,7 +91,7 @@ public final class Provisioner {
         int patience = patience();
         attempt(() -> {
             int brokers = environment.get("BOOTSTRAP_SERVERS").split(",", -1).length;
-            new Brokers(settings, report)
+            new StartingBrokers(settings, report)
                     .await(brokers, Topics.replicas(topics, brokers), "the described topics need", patience);
             try (Admin admin = Admin.create(settings)) {
                 attempt(() -> new Topics(admin, report, Files.exists(file("REBALANCING"))).provision(topics));
@@ -119,7 +119,7 @@ public final class Provisioner {
     private void attempt(Step step) throws InterruptedException {
         try {
             step.run();
-        } catch (Problem e) {
+        } catch (ProvisioningException e) {
             report.problem(e.getMessage());
         } catch (AuthenticationException e) {
             report.problem("Kafka refuses the login of this Job: " + Answers.sentence(e)

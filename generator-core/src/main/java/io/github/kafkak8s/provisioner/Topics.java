@@ -104,8 +104,8 @@ final class Topics {
         }
         kept.keySet().retainAll(found.keySet());
         enlarge(kept, found);
-        Set<String> growing = Replicas.compare(admin, report, kept, found, hasMover);
-        new TopicSettings(admin, this, growing).provision(kept);
+        Set<String> growing = ReplicationFactors.compare(admin, report, kept, found, hasMover);
+        new TopicConfigs(admin, this, growing).provision(kept);
     }
 
     private void create(List<Description> topics) {
@@ -119,7 +119,7 @@ final class Topics {
                                 topic.name(),
                                 Optional.ofNullable(partitions),
                                 Optional.ofNullable(factor == null ? null : factor.shortValue()))
-                        .configs(TopicSettings.described(topic)));
+                        .configs(TopicConfigs.described(topic)));
                 lines.put(
                         topic.name(),
                         "created" + (partitions == null ? "" : " with " + Report.count(partitions, "partition")));

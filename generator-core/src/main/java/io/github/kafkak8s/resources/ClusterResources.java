@@ -1,11 +1,10 @@
 package io.github.kafkak8s.resources;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.github.kafkak8s.config.ConfigFiles;
+import io.github.kafkak8s.containers.ConfigFiles;
 import io.github.kafkak8s.layout.Layout;
 import io.github.kafkak8s.layout.PodSet;
 import io.github.kafkak8s.model.KafkaCluster;
-import io.github.kafkak8s.resources.companion.CompanionObjects;
 import io.github.kafkak8s.resources.monitoring.MonitoringObjects;
 import io.github.kafkak8s.resources.pod.QuotaLimits;
 import io.github.kafkak8s.resources.provisioning.GeneratedCertificates;

@@ -2,13 +2,13 @@ package io.github.kafkak8s.resources;
 
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.github.kafkak8s.config.JmxExporter;
 import io.github.kafkak8s.config.JmxExporterConfig;
-import io.github.kafkak8s.config.lifecycle.Functions;
-import io.github.kafkak8s.config.lifecycle.SyncScripts;
+import io.github.kafkak8s.containers.JmxExporter;
 import io.github.kafkak8s.layout.PodSet;
 import io.github.kafkak8s.layout.RenderedFormat;
 import io.github.kafkak8s.layout.Sha256;
+import io.github.kafkak8s.scripts.Functions;
+import io.github.kafkak8s.scripts.SyncScripts;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;

@@ -7,13 +7,12 @@ import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.Volume;
-import io.github.kafkak8s.config.Companions;
-import io.github.kafkak8s.config.JmxExporter;
-import io.github.kafkak8s.config.StartScripts;
-import io.github.kafkak8s.config.lifecycle.SyncScripts;
-import io.github.kafkak8s.config.mesh.MeshProxy;
+import io.github.kafkak8s.containers.JmxExporter;
+import io.github.kafkak8s.containers.MeshProxy;
+import io.github.kafkak8s.containers.PodAdditions;
 import io.github.kafkak8s.layout.Labels;
 import io.github.kafkak8s.layout.PodNames;
+import io.github.kafkak8s.layout.PodPaths;
 import io.github.kafkak8s.layout.PodSet;
 import io.github.kafkak8s.layout.Port;
 import io.github.kafkak8s.layout.StopDelay;
@@ -23,11 +22,12 @@ import io.github.kafkak8s.resources.monitoring.Scraping;
 import io.github.kafkak8s.resources.pod.CpuLimits;
 import io.github.kafkak8s.resources.pod.Environments;
 import io.github.kafkak8s.resources.pod.ExtraContainers;
+import io.github.kafkak8s.resources.pod.HealthProbes;
 import io.github.kafkak8s.resources.pod.PodSpecs;
-import io.github.kafkak8s.resources.pod.Probes;
 import io.github.kafkak8s.resources.pod.Scheduling;
 import io.github.kafkak8s.resources.pod.UnusedVolumes;
 import io.github.kafkak8s.resources.pod.Volumes;
+import io.github.kafkak8s.scripts.SyncScripts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -53,7 +53,7 @@ final class Pods {
     }
 
     private static PodSpec pod(PodSet podSet) {
-        Additions additions = Companions.of(podSet);
+        Additions additions = PodAdditions.of(podSet);
         PodSpec pod = PodSpecs.of(podSet)
                 .withServiceAccountName(podSet.name())
                 .withTerminationGracePeriodSeconds(StopDelay.untilKilled(podSet).toSeconds())
@@ -74,7 +74,7 @@ final class Pods {
 
     private static Container container(PodSet podSet, Additions additions) {
         ExtraContainer described = ExtraContainer.of(PodNames.main(podSet), podSet.image(), CpuLimits.complete(podSet))
-                .command("/bin/sh", StartScripts.CONFIG_DIR + "/start.sh");
+                .command("/bin/sh", PodPaths.CONFIG_DIR + "/start.sh");
         for (Port port : podSet.ports()) {
             described = described.port(port.name(), port.number());
         }
@@ -91,7 +91,7 @@ final class Pods {
                 .endExec()
                 .endPreStop()
                 .endLifecycle();
-        Probes.addTo(container, podSet);
+        HealthProbes.addTo(container, podSet);
         return UnusedVolumes.cover(container.build(), podSet.image());
     }
 }

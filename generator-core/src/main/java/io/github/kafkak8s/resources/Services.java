@@ -6,8 +6,8 @@ import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
 import io.fabric8.kubernetes.api.model.ServicePort;
 import io.fabric8.kubernetes.api.model.ServicePortBuilder;
-import io.github.kafkak8s.config.Companions;
-import io.github.kafkak8s.config.mesh.MeshProxy;
+import io.github.kafkak8s.containers.MeshProxy;
+import io.github.kafkak8s.containers.PodAdditions;
 import io.github.kafkak8s.layout.Labels;
 import io.github.kafkak8s.layout.Names;
 import io.github.kafkak8s.layout.PodSet;
@@ -59,7 +59,7 @@ public final class Services {
 
     private static List<ServicePort> headlessPorts(PodSet podSet) {
         List<ServicePort> ports = new ArrayList<>(ofServers(podSet, podSet.ports()));
-        ports.addAll(ports(Port.of(Companions.ofFeatures(podSet))));
+        ports.addAll(ports(Port.of(PodAdditions.ofFeatures(podSet))));
         ports.addAll(ports(Port.of(podSet.group().pods().additions())));
         return withNumbers(podSet, ports);
     }

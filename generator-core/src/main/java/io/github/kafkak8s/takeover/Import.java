@@ -7,7 +7,7 @@ import io.github.kafkak8s.takeover.input.Field;
 import io.github.kafkak8s.takeover.input.ImportException;
 import io.github.kafkak8s.takeover.input.KubernetesObjects;
 import io.github.kafkak8s.takeover.java.DescriptionSource;
-import io.github.kafkak8s.takeover.java.Expression;
+import io.github.kafkak8s.takeover.java.JavaExpression;
 import io.github.kafkak8s.takeover.move.CopiedBrokers;
 import io.github.kafkak8s.takeover.move.CustomResources;
 import io.github.kafkak8s.takeover.page.Installation;
@@ -144,7 +144,7 @@ public final class Import {
     private Result takeover(Workloads running, NodeFiles files) {
         JaasEntries entries = new JaasEntries(found.name());
         RunningBrokers brokers = new RunningBrokers(running, files, entries);
-        Expression<KafkaCluster> description = brokers.describe(request.accepted());
+        JavaExpression<KafkaCluster> description = brokers.describe(request.accepted());
         KafkaCluster cluster = description.value();
         List<String> differences = Differences.of(cluster, running.sets(), files);
         if (!differences.isEmpty()) {
@@ -169,7 +169,7 @@ public final class Import {
     }
 
     /** @param own the objects of the old cluster */
-    private Result newCluster(Expression<KafkaCluster> description, JaasEntries entries, List<Field> own) {
+    private Result newCluster(JavaExpression<KafkaCluster> description, JaasEntries entries, List<Field> own) {
         KafkaCluster cluster = description.value();
         LoginSteps logins = new LoginSteps(cluster, entries, request.folder(FOLDER, cluster));
         SortedMap<String, String> pages = new TreeMap<>(logins.files());
@@ -194,7 +194,7 @@ public final class Import {
                         + "\". If that is wrong, run import again with -Dkafka-k8s.namespace=NAMESPACE.");
     }
 
-    private Result result(Expression<KafkaCluster> description, SortedMap<String, String> files, String about) {
+    private Result result(JavaExpression<KafkaCluster> description, SortedMap<String, String> files, String about) {
         KafkaCluster cluster = description.value();
         String name = className(request.environment(), cluster.name(), "Kafka");
         String source = DescriptionSource.of(description, request.packageName(), name, request.environment(), about);

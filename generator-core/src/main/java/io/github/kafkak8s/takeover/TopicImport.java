@@ -4,7 +4,7 @@ import io.github.kafkak8s.model.provisioning.Topic;
 import io.github.kafkak8s.takeover.description.RunningTopics;
 import io.github.kafkak8s.takeover.input.ImportException;
 import io.github.kafkak8s.takeover.input.TopicList;
-import io.github.kafkak8s.takeover.java.Expression;
+import io.github.kafkak8s.takeover.java.JavaExpression;
 import io.github.kafkak8s.takeover.java.TopicsSource;
 import java.util.List;
 
@@ -29,12 +29,12 @@ public record TopicImport(List<Topic> topics, String className, String source) {
             throw new ImportException("kafka-k8s.instance: \"" + cluster
                     + "\" cannot begin the name of a class. Use the name of the cluster, e.g. orders.");
         }
-        List<Expression<Topic>> topics = RunningTopics.of(TopicList.of(text));
+        List<JavaExpression<Topic>> topics = RunningTopics.of(TopicList.of(text));
         if (topics.isEmpty()) {
             throw new ImportException(
                     "The kafka-k8s.topics file lists only internal topics, so there is nothing to describe.");
         }
         return new TopicImport(
-                topics.stream().map(Expression::value).toList(), name, TopicsSource.of(topics, packageName, name));
+                topics.stream().map(JavaExpression::value).toList(), name, TopicsSource.of(topics, packageName, name));
     }
 }

@@ -2,9 +2,10 @@ package io.github.kafkak8s.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.kafkak8s.check.keys.BrokerKeys;
-import io.github.kafkak8s.check.keys.PluginRules;
+import io.github.kafkak8s.check.settings.BrokerKeys;
+import io.github.kafkak8s.check.settings.PluginRules;
 import io.github.kafkak8s.config.versions.VersionTable;
+import io.github.kafkak8s.containers.ConfigFiles;
 import io.github.kafkak8s.layout.Layout;
 import io.github.kafkak8s.layout.RenderedKeys;
 import io.github.kafkak8s.model.Brokers;

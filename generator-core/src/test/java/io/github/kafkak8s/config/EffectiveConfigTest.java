@@ -7,6 +7,7 @@ import io.github.kafkak8s.model.Brokers;
 import io.github.kafkak8s.model.KRaft;
 import io.github.kafkak8s.model.KafkaCluster;
 import io.github.kafkak8s.model.placement.Rack;
+import io.github.kafkak8s.scripts.StartScripts;
 import org.junit.jupiter.api.Test;
 
 /** What the pods of a pool read. */

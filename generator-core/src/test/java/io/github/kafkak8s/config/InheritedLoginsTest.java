@@ -3,6 +3,7 @@ package io.github.kafkak8s.config;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.kafkak8s.config.security.InheritedLogins;
+import io.github.kafkak8s.containers.ConfigFiles;
 import io.github.kafkak8s.layout.Layout;
 import io.github.kafkak8s.layout.PodSet;
 import io.github.kafkak8s.model.KRaft;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.example.kafka.OrdersKafka;
 import io.github.kafkak8s.chart.ChartBases;
 import io.github.kafkak8s.check.Check;
-import io.github.kafkak8s.config.ConfigFiles;
+import io.github.kafkak8s.containers.ConfigFiles;
 import io.github.kafkak8s.layout.Layout;
 import io.github.kafkak8s.layout.PodSet;
 import io.github.kafkak8s.layout.Racks;

@@ -4,7 +4,7 @@ import static java.util.Map.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.kafkak8s.check.Check;
-import io.github.kafkak8s.check.keys.SettableKeys;
+import io.github.kafkak8s.check.settings.SettableKeys;
 import io.github.kafkak8s.config.ServerProperties;
 import io.github.kafkak8s.layout.Layout;
 import io.github.kafkak8s.model.Brokers;

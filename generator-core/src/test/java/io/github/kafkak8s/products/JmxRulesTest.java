@@ -3,8 +3,8 @@ package io.github.kafkak8s.products;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.github.kafkak8s.config.ConfigFiles;
 import io.github.kafkak8s.config.JmxExporterConfig;
+import io.github.kafkak8s.containers.ConfigFiles;
 import io.github.kafkak8s.layout.Layout;
 import io.github.kafkak8s.model.KRaft;
 import io.github.kafkak8s.model.KafkaCluster;

@@ -3,7 +3,7 @@ package io.github.kafkak8s.products;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.kafkak8s.chart.ChartBases;
-import io.github.kafkak8s.config.StartScripts;
+import io.github.kafkak8s.layout.PodPaths;
 import io.github.kafkak8s.model.Brokers;
 import io.github.kafkak8s.model.KafkaCluster;
 import io.github.kafkak8s.model.Metrics;
@@ -79,7 +79,7 @@ class JvmStartTest {
     private Map<String, String> environment(KafkaCluster cluster, String file)
             throws IOException, InterruptedException {
         PodFiles files = files(cluster, file);
-        return PodStart.run(files, files.pods().get(0), folder, Map.of(StartScripts.AGENT, ""))
+        return PodStart.run(files, files.pods().get(0), folder, Map.of(PodPaths.AGENT, ""))
                 .server()
                 .environment();
     }

@@ -1,6 +1,6 @@
 package io.github.kafkak8s.products;
 
-import io.github.kafkak8s.config.ConfigFiles;
+import io.github.kafkak8s.containers.ConfigFiles;
 import io.github.kafkak8s.layout.Layout;
 import io.github.kafkak8s.layout.PodSet;
 import io.github.kafkak8s.model.KafkaCluster;

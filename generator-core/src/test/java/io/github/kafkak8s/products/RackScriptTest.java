@@ -3,11 +3,12 @@ package io.github.kafkak8s.products;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.kafkak8s.chart.ChartBases;
-import io.github.kafkak8s.config.ConfigFiles;
-import io.github.kafkak8s.config.StartScripts;
+import io.github.kafkak8s.containers.ConfigFiles;
 import io.github.kafkak8s.layout.Layout;
+import io.github.kafkak8s.layout.PodPaths;
 import io.github.kafkak8s.layout.PodSet;
 import io.github.kafkak8s.model.KafkaCluster;
+import io.github.kafkak8s.scripts.StartScripts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -30,7 +31,7 @@ class RackScriptTest {
 
     @Test
     void aZoneThatWasAskedForIsTheRackOfTheBroker() throws IOException, InterruptedException {
-        Map<String, String> lines = start("zones-asked", "bulk", 1, Map.of(StartScripts.ZONE_FILE, "eu-1b"));
+        Map<String, String> lines = start("zones-asked", "bulk", 1, Map.of(PodPaths.ZONE_FILE, "eu-1b"));
 
         assertThat(lines).containsEntry("broker.rack", "eu-1b").containsEntry("broker.id", "101");
     }
@@ -54,7 +55,7 @@ class RackScriptTest {
                         files("zones-asked", "asked-broker"),
                         "asked-broker-0",
                         folder,
-                        Map.of(StartScripts.ZONE_FILE, "")))) {
+                        Map.of(PodPaths.ZONE_FILE, "")))) {
             assertThat(start.exitCode()).isEqualTo(1);
             assertThat(start.calls()).isEmpty();
             assertThat(start.output())
@@ -82,7 +83,7 @@ class RackScriptTest {
                 statefulSet,
                 podSet.group().count(),
                 "kafka",
-                List.of(StartScripts.CONFIG_DIR, StartScripts.RUN_DIR, podSet.mountPath(), "/tmp"),
+                List.of(PodPaths.CONFIG_DIR, PodPaths.RUN_DIR, podSet.mountPath(), "/tmp"),
                 List.of());
     }
 }

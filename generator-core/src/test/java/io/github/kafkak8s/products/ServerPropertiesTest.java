@@ -3,13 +3,14 @@ package io.github.kafkak8s.products;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.github.kafkak8s.check.keys.PluginRules;
-import io.github.kafkak8s.config.StartScripts;
+import io.github.kafkak8s.check.settings.PluginRules;
+import io.github.kafkak8s.layout.PodPaths;
 import io.github.kafkak8s.model.KRaft;
 import io.github.kafkak8s.model.KafkaCluster;
 import io.github.kafkak8s.model.KafkaVersion;
 import io.github.kafkak8s.model.listener.Access;
 import io.github.kafkak8s.model.listener.Listener;
+import io.github.kafkak8s.scripts.StartScripts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -30,8 +31,7 @@ class ServerPropertiesTest {
     private static final String FILE = "server.properties";
 
     /** Of the node, which is the rack of some brokers. */
-    static final Map<String, String> ZONE =
-            Map.of(StartScripts.ZONE_VARIABLE, "eu-1a", StartScripts.ZONE_FILE, "eu-1a");
+    static final Map<String, String> ZONE = Map.of(StartScripts.ZONE_VARIABLE, "eu-1a", PodPaths.ZONE_FILE, "eu-1a");
 
     @TempDir
     private Path folder;

@@ -2,11 +2,11 @@ package io.github.kafkak8s.products;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.kafkak8s.config.lifecycle.Functions;
 import io.github.kafkak8s.layout.Layout;
 import io.github.kafkak8s.layout.PodSet;
 import io.github.kafkak8s.model.KafkaCluster;
 import io.github.kafkak8s.model.listener.Certificates;
+import io.github.kafkak8s.scripts.Functions;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 

@@ -3,7 +3,7 @@ package io.github.kafkak8s.products;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.kafkak8s.check.Check;
-import io.github.kafkak8s.check.keys.TopicKeys;
+import io.github.kafkak8s.check.settings.TopicKeys;
 import io.github.kafkak8s.config.ServerProperties;
 import io.github.kafkak8s.layout.Layout;
 import io.github.kafkak8s.model.KafkaCluster;

@@ -18,7 +18,7 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.github.kafkak8s.Generator;
 import io.github.kafkak8s.chart.ChartBases;
-import io.github.kafkak8s.config.companion.CompanionPods;
+import io.github.kafkak8s.containers.CompanionPods;
 import io.github.kafkak8s.layout.Layout;
 import io.github.kafkak8s.layout.PodNames;
 import io.github.kafkak8s.layout.PodSet;

@@ -10,7 +10,7 @@ import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.VolumeMount;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.github.kafkak8s.chart.StorageBases;
-import io.github.kafkak8s.config.ConfigFiles;
+import io.github.kafkak8s.containers.ConfigFiles;
 import io.github.kafkak8s.layout.Layout;
 import io.github.kafkak8s.model.KafkaCluster;
 import io.github.kafkak8s.model.pod.Image;

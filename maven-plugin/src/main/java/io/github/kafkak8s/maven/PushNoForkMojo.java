@@ -5,11 +5,11 @@ import io.github.kafkak8s.maven.library.LibraryException;
 import io.github.kafkak8s.maven.registry.ChartArtifact;
 import io.github.kafkak8s.maven.registry.ChartPush;
 import io.github.kafkak8s.maven.registry.JibRegistry;
-import io.github.kafkak8s.maven.registry.Login;
 import io.github.kafkak8s.maven.registry.LoginFiles;
 import io.github.kafkak8s.maven.registry.Registry;
 import io.github.kafkak8s.maven.registry.RegistryAccess;
 import io.github.kafkak8s.maven.registry.RegistryFolder;
+import io.github.kafkak8s.maven.registry.RegistryLogin;
 import io.github.kafkak8s.output.TextFiles;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -102,14 +102,14 @@ public class PushNoForkMojo extends PackageNoForkMojo {
     }
 
     /** Maven's own way to a server, which also decrypts its password. */
-    private Optional<Login> login(String host) throws MojoExecutionException {
+    private Optional<RegistryLogin> login(String host) throws MojoExecutionException {
         String id = registryServer == null ? host : registryServer;
         RepositorySystemSession repositories = session.getRepositorySession();
         RemoteRepository server = repositorySystem.newDeploymentRepository(
                 repositories, new RemoteRepository.Builder(id, "default", "https://" + host).build());
         try (AuthenticationContext login = AuthenticationContext.forRepository(repositories, server)) {
             if (login != null && login.get(AuthenticationContext.USERNAME) != null) {
-                return Optional.of(new Login(
+                return Optional.of(new RegistryLogin(
                         login.get(AuthenticationContext.USERNAME),
                         login.get(AuthenticationContext.PASSWORD),
                         "the credentials of the server " + id + " in Maven's settings.xml"));

@@ -6,7 +6,7 @@ import io.github.kafkak8s.changes.finding.Refusal;
 import io.github.kafkak8s.changes.running.KafkaCommand;
 import io.github.kafkak8s.changes.running.RunningCluster;
 import io.github.kafkak8s.changes.running.RunningSet;
-import io.github.kafkak8s.check.keys.BrokerKeys;
+import io.github.kafkak8s.check.settings.BrokerKeys;
 import io.github.kafkak8s.config.versions.FeatureLevels;
 import io.github.kafkak8s.facts.Harm;
 import io.github.kafkak8s.layout.RenderedKeys;

@@ -1,8 +1,8 @@
 package io.github.kafkak8s.chart.frame;
 
 import io.github.kafkak8s.config.PropertiesText;
-import io.github.kafkak8s.config.mesh.MeshProxy;
 import io.github.kafkak8s.config.security.AdminConfig;
+import io.github.kafkak8s.containers.MeshProxy;
 import io.github.kafkak8s.layout.Layout;
 import io.github.kafkak8s.layout.Names;
 import io.github.kafkak8s.layout.Outside;

@@ -1,13 +1,13 @@
 package io.github.kafkak8s.chart.frame;
 
 import io.github.kafkak8s.chart.values.ChartValues;
-import io.github.kafkak8s.check.keys.AuthorizerRules;
-import io.github.kafkak8s.check.keys.BrokerKeys;
-import io.github.kafkak8s.check.keys.Comparison;
-import io.github.kafkak8s.check.keys.PluginRules;
-import io.github.kafkak8s.check.keys.Secrets;
-import io.github.kafkak8s.check.keys.SettableKeys;
-import io.github.kafkak8s.check.keys.TieredStorageRules;
+import io.github.kafkak8s.check.SecretPatterns;
+import io.github.kafkak8s.check.settings.AuthorizerRules;
+import io.github.kafkak8s.check.settings.BrokerKeys;
+import io.github.kafkak8s.check.settings.KeyComparison;
+import io.github.kafkak8s.check.settings.PluginRules;
+import io.github.kafkak8s.check.settings.SettableKeys;
+import io.github.kafkak8s.check.settings.TieredStorageRules;
 import io.github.kafkak8s.config.ControllerConfig;
 import io.github.kafkak8s.config.EffectiveConfig;
 import io.github.kafkak8s.config.PropertiesText;
@@ -87,7 +87,7 @@ final class FrameSettings {
         context.put("cleanerIoBuffer", standard(BrokerKeys.CLEANER_IO_BUFFER));
         context.put("segmentBytes", standard("log.segment.bytes"));
         context.put("fractions", fractions());
-        context.put("secretText", Secrets.TEXT);
+        context.put("secretText", SecretPatterns.TEXT);
         context.put("authorizer", AuthorizerRules.suitable(layout));
         List<String> users = AuthorizerRules.own(layout);
         String admitted = users.stream()
@@ -156,7 +156,7 @@ final class FrameSettings {
                 : Json.line(podSet.image().parts().repository());
     }
 
-    private Map<String, String> comparison(Comparison pair) {
+    private Map<String, String> comparison(KeyComparison pair) {
         return Map.of(
                 "lesser", pair.lesser(),
                 "lesserDefault", standard(pair.lesser()),

@@ -1,11 +1,11 @@
 package io.github.kafkak8s.chart.frame;
 
 import io.github.kafkak8s.chart.values.ChartValues;
-import io.github.kafkak8s.check.keys.BrokerKeys;
-import io.github.kafkak8s.check.keys.SettableKeys;
-import io.github.kafkak8s.check.keys.TopicKeys;
 import io.github.kafkak8s.check.provisioning.ApplicationRules;
 import io.github.kafkak8s.check.provisioning.TopicRules;
+import io.github.kafkak8s.check.settings.BrokerKeys;
+import io.github.kafkak8s.check.settings.SettableKeys;
+import io.github.kafkak8s.check.settings.TopicKeys;
 import io.github.kafkak8s.config.provisioning.FeaturesFile;
 import io.github.kafkak8s.config.provisioning.RebalancingFile;
 import io.github.kafkak8s.layout.DataVolume;

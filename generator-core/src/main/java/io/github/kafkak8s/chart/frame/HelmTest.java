@@ -4,15 +4,15 @@ import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
-import io.github.kafkak8s.config.StartScripts;
 import io.github.kafkak8s.config.security.AdminConfig;
-import io.github.kafkak8s.config.security.ClientPod;
 import io.github.kafkak8s.config.security.InheritedLogins;
 import io.github.kafkak8s.config.security.TlsConfig;
+import io.github.kafkak8s.containers.ClientPod;
 import io.github.kafkak8s.layout.Labels;
 import io.github.kafkak8s.layout.Layout;
 import io.github.kafkak8s.layout.Names;
 import io.github.kafkak8s.layout.PodNames;
+import io.github.kafkak8s.layout.PodPaths;
 import io.github.kafkak8s.layout.PodSet;
 import io.github.kafkak8s.layout.TlsSecret;
 import io.github.kafkak8s.model.KafkaCluster;
@@ -53,7 +53,7 @@ public final class HelmTest {
                 new ClientPod(container, Additions.none().volume(PodVolume.emptyDir(PodNames.TMP, Size.mebibytes(32))));
         if (layout.hasLogins()) {
             InheritedLogins.variables(brokers).forEach(pod::env);
-            pod.mountReadOnly(PodVolume.configMap(PodNames.CONFIG, brokers.configMap()), StartScripts.CONFIG_DIR);
+            pod.mountReadOnly(PodVolume.configMap(PodNames.CONFIG, brokers.configMap()), PodPaths.CONFIG_DIR);
         }
         if (layout.isEncrypted()) {
             pod.mountReadOnly(

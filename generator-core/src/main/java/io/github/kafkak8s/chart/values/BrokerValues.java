@@ -2,10 +2,9 @@ package io.github.kafkak8s.chart.values;
 
 import io.github.kafkak8s.chart.values.schema.Schemas;
 import io.github.kafkak8s.check.Grammar;
-import io.github.kafkak8s.check.keys.Secrets;
-import io.github.kafkak8s.check.keys.SettableKeys;
+import io.github.kafkak8s.check.SecretPatterns;
+import io.github.kafkak8s.check.settings.SettableKeys;
 import io.github.kafkak8s.config.LoggingConfig;
-import io.github.kafkak8s.config.StartScripts;
 import io.github.kafkak8s.layout.DataVolume;
 import io.github.kafkak8s.layout.Layout;
 import io.github.kafkak8s.layout.NodeIds;
@@ -18,6 +17,7 @@ import io.github.kafkak8s.model.PodSettings;
 import io.github.kafkak8s.model.placement.Placement;
 import io.github.kafkak8s.model.placement.Topology;
 import io.github.kafkak8s.model.pod.Environment;
+import io.github.kafkak8s.scripts.StartScripts;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -132,10 +132,10 @@ final class BrokerValues {
         owned.remove(LoggingConfig.VARIABLE);
         Map<String, Object> variables = Schemas.texts("^" + Grammar.VARIABLE + "$", Schemas.TEXT);
         Schemas.only(
-                Secrets.NAME,
+                SecretPatterns.NAME,
                 Schemas.ordered(
                         "pattern",
-                        Secrets.HARMLESS,
+                        SecretPatterns.HARMLESS,
                         "description",
                         "moved to a Secret, because it looks like a credential. Add that Secret to envFromSecrets"),
                 variables);

@@ -1,7 +1,7 @@
 package io.github.kafkak8s.chart.values;
 
 import io.github.kafkak8s.chart.values.trees.Peers;
-import io.github.kafkak8s.config.companion.CompanionPods;
+import io.github.kafkak8s.containers.CompanionPods;
 import io.github.kafkak8s.layout.Layout;
 import io.github.kafkak8s.layout.Login;
 import io.github.kafkak8s.layout.Port;

@@ -2,7 +2,7 @@ package io.github.kafkak8s.chart.values;
 
 import io.github.kafkak8s.chart.template.Type;
 import io.github.kafkak8s.chart.values.schema.Schemas;
-import io.github.kafkak8s.config.JmxExporter;
+import io.github.kafkak8s.containers.JmxExporter;
 import io.github.kafkak8s.layout.Layout;
 import io.github.kafkak8s.layout.PodSet;
 import io.github.kafkak8s.layout.Racks;

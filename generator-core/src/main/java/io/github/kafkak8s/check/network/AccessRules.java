@@ -137,7 +137,7 @@ public final class AccessRules {
             return;
         }
         problems.addIf(
-                !(listener.isEncrypted() ? isName(host) : NameRules.isDomain(host)) && !PeerRules.isAddress(host),
+                !(listener.isEncrypted() ? isName(host) : NameRules.isDomain(host)) && !Grammar.isAddress(host),
                 "\"" + host + "\" is neither a valid DNS name nor an IP address. Use e.g. \"" + example
                         + "\" or \"192.0.2.1\".");
     }

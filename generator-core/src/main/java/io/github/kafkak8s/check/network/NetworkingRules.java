@@ -1,7 +1,7 @@
 package io.github.kafkak8s.check.network;
 
 import io.github.kafkak8s.check.Problems;
-import io.github.kafkak8s.config.mesh.MeshProxy;
+import io.github.kafkak8s.containers.MeshProxy;
 import io.github.kafkak8s.layout.Layout;
 import io.github.kafkak8s.layout.PodSet;
 import io.github.kafkak8s.model.Namespace;

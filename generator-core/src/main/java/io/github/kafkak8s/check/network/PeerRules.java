@@ -14,11 +14,9 @@ import java.util.regex.Pattern;
 
 /** Checks who may connect to a listener or a companion. */
 public final class PeerRules {
-    private static final Pattern IPV4 = Pattern.compile(Grammar.IPV4);
     /** The label that Kubernetes gives each namespace. */
     private static final String NAMESPACE_LABEL = "kubernetes.io/metadata.name";
 
-    private static final Pattern IPV6 = Pattern.compile(Grammar.IPV6 + "|::");
     private static final Pattern PREFIX = Pattern.compile("0|[1-9][0-9]{0,2}");
 
     private PeerRules() {}
@@ -53,15 +51,11 @@ public final class PeerRules {
                                 + " \"10.20.0.0/16\" or \"2001:db8::/32\"."));
     }
 
-    public static boolean isAddress(String text) {
-        return IPV4.matcher(text).matches() || IPV6.matcher(text).matches();
-    }
-
     /** Like new versions of Kubernetes, this refuses leading zeros, and bits after the prefix. */
     private static boolean isCidr(String text) {
         String[] parts = text.split("/", -1);
         if (parts.length != 2
-                || !isAddress(parts[0])
+                || !Grammar.isAddress(parts[0])
                 || !PREFIX.matcher(parts[1]).matches()) {
             return false;
         }

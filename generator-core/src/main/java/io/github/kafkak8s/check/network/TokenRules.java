@@ -1,7 +1,7 @@
 package io.github.kafkak8s.check.network;
 
 import io.github.kafkak8s.check.Problems;
-import io.github.kafkak8s.check.keys.Secrets;
+import io.github.kafkak8s.check.SecretPatterns;
 import io.github.kafkak8s.model.listener.Tokens;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -43,7 +43,7 @@ final class TokenRules {
     private static void url(Problems problems, String url, String field, String path) {
         String fix = " Use the issuer's " + field + ", such as \"https://login.example.com/" + path + "\".";
         Matcher parts = URL.matcher(url);
-        if (!url.matches("(?s)https?://.*") || hasCredentials(url) || Secrets.isIn(url)) {
+        if (!url.matches("(?s)https?://.*") || hasCredentials(url) || SecretPatterns.isIn(url)) {
             problems.add("\"" + url + "\" must be an http or https URL without credentials." + fix);
         } else if (!TEXT.matcher(url).matches()) {
             problems.add("\"" + url + "\" " + CHARACTERS + fix);

@@ -2,9 +2,9 @@ package io.github.kafkak8s.check.pods;
 
 import io.github.kafkak8s.check.LabelRules;
 import io.github.kafkak8s.check.Problems;
-import io.github.kafkak8s.check.keys.Secrets;
-import io.github.kafkak8s.config.Companions;
-import io.github.kafkak8s.config.companion.CompanionPods;
+import io.github.kafkak8s.check.SecretPatterns;
+import io.github.kafkak8s.containers.CompanionPods;
+import io.github.kafkak8s.containers.PodAdditions;
 import io.github.kafkak8s.layout.PodNames;
 import io.github.kafkak8s.layout.PodSet;
 import io.github.kafkak8s.layout.Port;
@@ -65,7 +65,7 @@ public final class ContainerRules {
         }
     }
 
-    static void container(Problems problems, ExtraContainer container, Set<String> names) {
+    public static void container(Problems problems, ExtraContainer container, Set<String> names) {
         name(problems, "container", "log-shipper", container.name(), PodNames.isContainer(container.name()), names);
         List<String> command = Stream.concat(container.command().stream(), container.args().stream())
                 .toList();
@@ -76,7 +76,7 @@ public final class ContainerRules {
                 "contains a NUL character, where Linux would cut off the argument. Remove the character.");
         // An option and its value may be two words.
         problems.addIf(
-                Secrets.isIn(String.join(" ", command)),
+                SecretPatterns.isIn(String.join(" ", command)),
                 ".command",
                 "looks like a secret, and would end up in Git. Store it in a Kubernetes Secret, use"
                         + " envFromSecret, and refer to the environment variable as $(NAME).");
@@ -86,7 +86,7 @@ public final class ContainerRules {
 
     private static void ports(Problems problems, PodSet podSet) {
         List<Port> taken = new ArrayList<>(podSet.ports());
-        taken.addAll(Port.of(Companions.ofFeatures(podSet)));
+        taken.addAll(Port.of(PodAdditions.ofFeatures(podSet)));
         if (podSet.isKafka() && podSet.cluster().metrics() instanceof Metrics.JmxSidecar) {
             taken.add(new Port("for JMX", Port.JMX));
         }
@@ -98,7 +98,7 @@ public final class ContainerRules {
     }
 
     /** @param taken ports that the pod has already; gets these, too */
-    static void ports(Problems problems, List<NamedPort> ports, List<Port> taken) {
+    public static void ports(Problems problems, List<NamedPort> ports, List<Port> taken) {
         for (NamedPort port : ports) {
             Problems here = problems.at(".port[" + port.name() + "]");
             here.addIf(

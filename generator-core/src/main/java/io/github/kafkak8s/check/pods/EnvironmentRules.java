@@ -4,13 +4,12 @@ import io.github.kafkak8s.check.Grammar;
 import io.github.kafkak8s.check.LabelRules;
 import io.github.kafkak8s.check.NameRules;
 import io.github.kafkak8s.check.Problems;
-import io.github.kafkak8s.check.keys.BrokerKey;
-import io.github.kafkak8s.check.keys.BrokerKeys;
-import io.github.kafkak8s.check.keys.Secrets;
-import io.github.kafkak8s.check.keys.SecurityKeys;
-import io.github.kafkak8s.check.keys.SettableKeys;
+import io.github.kafkak8s.check.SecretPatterns;
+import io.github.kafkak8s.check.settings.BrokerKey;
+import io.github.kafkak8s.check.settings.BrokerKeys;
+import io.github.kafkak8s.check.settings.SecurityKeys;
+import io.github.kafkak8s.check.settings.SettableKeys;
 import io.github.kafkak8s.config.LoggingConfig;
-import io.github.kafkak8s.config.StartScripts;
 import io.github.kafkak8s.layout.Layout;
 import io.github.kafkak8s.layout.PodSet;
 import io.github.kafkak8s.model.KafkaCluster;
@@ -18,6 +17,7 @@ import io.github.kafkak8s.model.pod.Environment;
 import io.github.kafkak8s.model.pod.EnvironmentReference;
 import io.github.kafkak8s.model.pod.EnvironmentSource;
 import io.github.kafkak8s.records.Spelling;
+import io.github.kafkak8s.scripts.StartScripts;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
 import java.util.List;
@@ -109,7 +109,7 @@ public final class EnvironmentRules {
                     "has " + bytes + " bytes including its name, but Linux allows at most " + (LONGEST - 1)
                             + " per environment variable. Mount the value as a file from a ConfigMap.");
             here.addIf(
-                    Secrets.isVariable(name, value) && !isRefused.test(name),
+                    SecretPatterns.isVariable(name, value) && !isRefused.test(name),
                     "looks like a secret, and would end up in Git. Store it in a Kubernetes Secret, and use"
                             + " envFromSecret.");
         });
@@ -182,8 +182,8 @@ public final class EnvironmentRules {
         boolean isSecret = BrokerKeys.of(layout.cluster().version())
                 .find(key)
                 .map(BrokerKey::isSecret)
-                .orElseGet(() -> Secrets.isName(key));
-        return isSecret || Secrets.isIn(value)
+                .orElseGet(() -> SecretPatterns.isName(key));
+        return isSecret || SecretPatterns.isIn(value)
                 ? "Store the value in a Kubernetes Secret, and refer to it with a config provider in the broker setting "
                         + key + "."
                 : "Use Brokers.of(…).config(c -> c.set(" + Spelling.literal(key) + ", " + Spelling.literal(value)

@@ -1,7 +1,7 @@
 package io.github.kafkak8s.check.pods;
 
 import io.github.kafkak8s.check.Problems;
-import io.github.kafkak8s.check.keys.BrokerKeys;
+import io.github.kafkak8s.check.settings.BrokerKeys;
 import io.github.kafkak8s.config.EffectiveConfig;
 import io.github.kafkak8s.layout.Heap;
 import io.github.kafkak8s.layout.PodSet;

@@ -1,7 +1,7 @@
 package io.github.kafkak8s.check.pods;
 
 import io.github.kafkak8s.check.Problems;
-import io.github.kafkak8s.check.keys.PluginRules;
+import io.github.kafkak8s.check.settings.PluginRules;
 import io.github.kafkak8s.layout.Layout;
 import io.github.kafkak8s.layout.PodSet;
 import io.github.kafkak8s.model.Brokers;
@@ -150,7 +150,7 @@ public final class ImageRules {
         containers.forEach(container -> scripts(problems.at("[" + container.name() + "].image"), container.image()));
     }
 
-    static void scripts(Problems problems, Image image) {
+    public static void scripts(Problems problems, Image image) {
         problems.addIf(
                 image.scripts().isPresent(),
                 "specifies the location of Kafka's scripts, but this container does not run Kafka."

@@ -1,7 +1,7 @@
 package io.github.kafkak8s.check.pods;
 
 import io.github.kafkak8s.check.Problems;
-import io.github.kafkak8s.check.keys.Secrets;
+import io.github.kafkak8s.check.SecretPatterns;
 import io.github.kafkak8s.layout.PodSet;
 import io.github.kafkak8s.model.pod.Jvm;
 import java.util.List;
@@ -63,7 +63,7 @@ public final class JvmRules {
     }
 
     private static void option(Problems problems, String option) {
-        if (Secrets.isIn(option)) {
+        if (SecretPatterns.isIn(option)) {
             problems.add(SECRET);
             return;
         }
@@ -91,7 +91,7 @@ public final class JvmRules {
             problems.add(LOGGING);
         } else if (key.startsWith("com.sun.management.jmxremote")) {
             problems.add("opens JMX. Use metrics(…) instead, which opens JMX only inside the pod.");
-        } else if (Secrets.isName(key) || Secrets.isIn(value)) {
+        } else if (SecretPatterns.isName(key) || SecretPatterns.isIn(value)) {
             problems.add(SECRET);
         } else if (!VALUE.matcher(value).matches()) {
             problems.add(

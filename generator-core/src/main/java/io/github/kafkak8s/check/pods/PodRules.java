@@ -1,8 +1,8 @@
 package io.github.kafkak8s.check.pods;
 
+import io.github.kafkak8s.check.Grammar;
 import io.github.kafkak8s.check.LabelRules;
 import io.github.kafkak8s.check.Problems;
-import io.github.kafkak8s.check.network.PeerRules;
 import io.github.kafkak8s.layout.PodSet;
 import io.github.kafkak8s.model.pod.HostAlias;
 import io.github.kafkak8s.model.pod.PodSecurity;
@@ -40,7 +40,7 @@ public final class PodRules {
 
     private static void hostAlias(Problems problems, HostAlias alias, Set<String> addresses) {
         problems.addIf(
-                !PeerRules.isAddress(alias.ip()),
+                !Grammar.isAddress(alias.ip()),
                 "is not a valid IP address. Use e.g. \"10.20.0.7\" or \"2001:db8::7\".");
         problems.addIf(
                 !addresses.add(alias.ip()), "is listed twice. List all host names for this address in one call.");

@@ -1,7 +1,7 @@
 package io.github.kafkak8s.check.provisioning;
 
 import io.github.kafkak8s.check.Problems;
-import io.github.kafkak8s.check.ReplicationRules;
+import io.github.kafkak8s.check.cluster.ReplicationRules;
 import io.github.kafkak8s.config.ServerProperties;
 import io.github.kafkak8s.layout.Layout;
 import io.github.kafkak8s.layout.PodSet;

@@ -1,8 +1,8 @@
 package io.github.kafkak8s.check.provisioning;
 
 import io.github.kafkak8s.check.Problems;
-import io.github.kafkak8s.check.keys.BrokerKey;
-import io.github.kafkak8s.check.keys.TopicKeys;
+import io.github.kafkak8s.check.settings.BrokerKey;
+import io.github.kafkak8s.check.settings.TopicKeys;
 import io.github.kafkak8s.config.EffectiveConfig;
 import io.github.kafkak8s.config.provisioning.TopicFiles;
 import io.github.kafkak8s.layout.Layout;

@@ -1,10 +1,10 @@
 package io.github.kafkak8s.check.provisioning;
 
 import io.github.kafkak8s.check.Problems;
-import io.github.kafkak8s.check.keys.BrokerKeys;
-import io.github.kafkak8s.check.keys.Comparison;
-import io.github.kafkak8s.check.keys.TieredStorageRules;
-import io.github.kafkak8s.check.keys.TopicKeys;
+import io.github.kafkak8s.check.settings.BrokerKeys;
+import io.github.kafkak8s.check.settings.KeyComparison;
+import io.github.kafkak8s.check.settings.TieredStorageRules;
+import io.github.kafkak8s.check.settings.TopicKeys;
 import io.github.kafkak8s.config.EffectiveConfig;
 import io.github.kafkak8s.config.RetentionTime;
 import io.github.kafkak8s.config.ServerProperties;
@@ -62,7 +62,7 @@ final class TopicSettingRules {
     private void comparisons() {
         Map<String, String> own = new HashMap<>();
         topic.config().keySet().forEach(key -> own.put(ofBrokers(key), key));
-        Comparison.check(problems, layout.cluster(), own, settings);
+        KeyComparison.check(problems, layout.cluster(), own, settings);
     }
 
     private void retention() {

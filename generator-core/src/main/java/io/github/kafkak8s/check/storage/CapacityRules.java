@@ -1,8 +1,8 @@
 package io.github.kafkak8s.check.storage;
 
 import io.github.kafkak8s.check.Problems;
-import io.github.kafkak8s.check.keys.BrokerKeys;
-import io.github.kafkak8s.check.keys.TieredStorageRules;
+import io.github.kafkak8s.check.settings.BrokerKeys;
+import io.github.kafkak8s.check.settings.TieredStorageRules;
 import io.github.kafkak8s.config.EffectiveConfig;
 import io.github.kafkak8s.config.TieredStorage;
 import io.github.kafkak8s.layout.DataVolume;

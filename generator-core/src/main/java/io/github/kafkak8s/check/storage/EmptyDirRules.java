@@ -1,7 +1,7 @@
 package io.github.kafkak8s.check.storage;
 
 import io.github.kafkak8s.check.Problems;
-import io.github.kafkak8s.check.ReplicationRules;
+import io.github.kafkak8s.check.cluster.ReplicationRules;
 import io.github.kafkak8s.config.ServerProperties;
 import io.github.kafkak8s.layout.DataVolume;
 import io.github.kafkak8s.layout.Layout;

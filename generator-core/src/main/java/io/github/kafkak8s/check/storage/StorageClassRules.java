@@ -3,7 +3,7 @@ package io.github.kafkak8s.check.storage;
 import io.github.kafkak8s.check.LabelRules;
 import io.github.kafkak8s.check.NameRules;
 import io.github.kafkak8s.check.Problems;
-import io.github.kafkak8s.check.keys.Secrets;
+import io.github.kafkak8s.check.SecretPatterns;
 import io.github.kafkak8s.layout.DataVolume;
 import io.github.kafkak8s.layout.Layout;
 import io.github.kafkak8s.model.KafkaCluster;
@@ -51,7 +51,7 @@ public final class StorageClassRules {
         one.parameters().forEach((key, value) -> {
             Problems here = problems.at(".parameter[" + key + "]");
             here.addIf(key.isBlank(), "the key is empty. Use one of the provisioner's parameter names.");
-            here.addIf(Secrets.isName(key) || Secrets.isIn(value), SECRET);
+            here.addIf(SecretPatterns.isName(key) || SecretPatterns.isIn(value), SECRET);
             LabelRules.text(here, value);
         });
     }
@@ -64,7 +64,7 @@ public final class StorageClassRules {
                     ".mountOption",
                     "\"" + option
                             + "\" is not a single word. Call mountOption once for each option, e.g. \"noatime\".");
-            problems.addIf(Secrets.isIn(option), ".mountOption", SECRET);
+            problems.addIf(SecretPatterns.isIn(option), ".mountOption", SECRET);
             problems.addIf(
                     options.indexOf(option) < i, ".mountOption", "\"" + option + "\" is listed twice. Remove one.");
         }

@@ -3,9 +3,9 @@ package io.github.kafkak8s.check.storage;
 import io.github.kafkak8s.check.Problems;
 import io.github.kafkak8s.config.EffectiveConfig;
 import io.github.kafkak8s.config.ServerProperties;
-import io.github.kafkak8s.config.StartScripts;
 import io.github.kafkak8s.config.security.TlsConfig;
 import io.github.kafkak8s.layout.DataVolume;
+import io.github.kafkak8s.layout.PodPaths;
 import io.github.kafkak8s.layout.PodSet;
 import java.util.List;
 import java.util.Optional;
@@ -19,11 +19,11 @@ public final class StorageRules {
     private static final Pattern PATH = Pattern.compile("(/[A-Za-z0-9_][A-Za-z0-9._-]*)++");
     /** What the pods need, and what a container cannot do without. */
     public static final List<String> TAKEN = List.of(
-            StartScripts.CONFIG_DIR,
-            StartScripts.RUN_DIR,
+            PodPaths.CONFIG_DIR,
+            PodPaths.RUN_DIR,
             TlsConfig.SECRETS_DIR,
             TlsConfig.STORES_DIR,
-            StartScripts.AGENT.substring(0, StartScripts.AGENT.lastIndexOf('/')),
+            PodPaths.AGENT.substring(0, PodPaths.AGENT.lastIndexOf('/')),
             "/bin",
             "/dev",
             "/lib",

@@ -1,5 +1,2 @@
-/**
- * The files that the Job for topics, users and ACLs reads. If you change them, also change the package {@code provisioner}, and refresh its
- * jar.
- */
+/** The files that the Job for topics, users and ACLs reads. The {@code provisioner} in the module pod-programs parses them. */
 package io.github.kafkak8s.config.provisioning;

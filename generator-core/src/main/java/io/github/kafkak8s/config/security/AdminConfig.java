@@ -1,9 +1,9 @@
 package io.github.kafkak8s.config.security;
 
 import io.github.kafkak8s.config.PropertiesText;
-import io.github.kafkak8s.config.StartScripts;
 import io.github.kafkak8s.layout.Endpoint;
 import io.github.kafkak8s.layout.Layout;
+import io.github.kafkak8s.layout.PodPaths;
 import io.github.kafkak8s.layout.PodSet;
 import io.github.kafkak8s.layout.TlsSecret;
 import io.github.kafkak8s.model.listener.SecurityProtocol;
@@ -17,7 +17,7 @@ public final class AdminConfig {
     public static final String FILE = "admin.properties";
 
     /** The option of Kafka's tools that names the file, with a blank before it. */
-    public static final String OPTION = " --command-config " + StartScripts.CONFIG_DIR + "/" + FILE;
+    public static final String OPTION = " --command-config " + PodPaths.CONFIG_DIR + "/" + FILE;
 
     private AdminConfig() {}
 

@@ -1,2 +1,2 @@
-/** What Kafka's files say about certificates, logins and ACLs. */
+/** The settings for certificates, logins and ACLs, in the files of Kafka and of its clients. */
 package io.github.kafkak8s.config.security;

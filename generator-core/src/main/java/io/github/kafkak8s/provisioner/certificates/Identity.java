@@ -1,6 +1,6 @@
 package io.github.kafkak8s.provisioner.certificates;
 
-import io.github.kafkak8s.provisioner.Problem;
+import io.github.kafkak8s.provisioner.ProvisioningException;
 import io.github.kafkak8s.provisioner.secrets.Secret;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
@@ -38,7 +38,7 @@ final class Identity {
             return new Identity(certificate, keys.generatePrivate(new PKCS8EncodedKeySpec(key)));
         } catch (GeneralSecurityException | IllegalArgumentException e) {
             // Its message may quote the key.
-            throw new Problem("Secret " + secret.name() + " must contain a certificate in " + CERTIFICATE
+            throw new ProvisioningException("Secret " + secret.name() + " must contain a certificate in " + CERTIFICATE
                     + ", and its unencrypted PKCS#8 key in " + KEY + ". Restore the Secret from your backup");
         }
     }

@@ -1,6 +1,6 @@
 package io.github.kafkak8s.provisioner.certificates;
 
-import io.github.kafkak8s.provisioner.Problem;
+import io.github.kafkak8s.provisioner.ProvisioningException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -79,7 +79,7 @@ final class Keytool {
     private void run(Path store, List<String> options) throws IOException, InterruptedException {
         Path keytool = Path.of(System.getProperty("java.home"), "bin", "keytool");
         if (!Files.isExecutable(keytool)) {
-            throw new Problem(
+            throw new ProvisioningException(
                     "the brokers' image has no " + keytool + ". Add it, or use certificates from cert-manager");
         }
         List<String> command = new ArrayList<>(List.of(keytool.toString(), "-J-Xmx64m"));
@@ -91,7 +91,7 @@ final class Keytool {
         process.getOutputStream().close();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         if (process.waitFor() != 0) {
-            throw new Problem("keytool fails: " + output.strip());
+            throw new ProvisioningException("keytool fails: " + output.strip());
         }
     }
 }

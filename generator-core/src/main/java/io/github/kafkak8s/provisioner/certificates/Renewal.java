@@ -1,6 +1,6 @@
 package io.github.kafkak8s.provisioner.certificates;
 
-import io.github.kafkak8s.provisioner.Problem;
+import io.github.kafkak8s.provisioner.ProvisioningException;
 import io.github.kafkak8s.provisioner.secrets.Secret;
 import io.github.kafkak8s.provisioner.secrets.Secrets;
 import java.io.IOException;
@@ -39,7 +39,7 @@ public final class Renewal {
         try {
             Secrets secrets = new Secrets(Secrets.api(environment), Secrets.ACCOUNT, PATIENCE_SECONDS);
             new Renewal(environment, secrets, System.out).run(Instant.now());
-        } catch (Problem e) {
+        } catch (ProvisioningException e) {
             System.out.println("problem: " + e.getMessage());
             System.exit(1);
         }
@@ -55,7 +55,7 @@ public final class Renewal {
             Identity own = Identity.in(ofCluster);
             Identity authority = Identity.in(ofAuthority);
             if (own != null && (authority == null || !own.isSignedBy(authority))) {
-                throw new Problem(
+                throw new ProvisioningException(
                         "Secret " + ofAuthority.name() + " does not contain the CA that signed the certificate in "
                                 + ofCluster.name()
                                 + ". Restore it from your backup. A new CA would cut off all clients and restarted pods."

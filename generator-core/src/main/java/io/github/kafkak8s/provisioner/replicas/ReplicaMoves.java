@@ -3,7 +3,7 @@ package io.github.kafkak8s.provisioner.replicas;
 import static io.github.kafkak8s.provisioner.Answers.get;
 
 import io.github.kafkak8s.provisioner.Answers;
-import io.github.kafkak8s.provisioner.Problem;
+import io.github.kafkak8s.provisioner.ProvisioningException;
 import io.github.kafkak8s.provisioner.Report;
 import io.github.kafkak8s.provisioner.replicas.ReplicaPlan.Partition;
 import java.nio.file.Path;
@@ -161,7 +161,7 @@ public final class ReplicaMoves {
                 return partitions;
             }
             if (System.nanoTime() > end) {
-                throw new Problem("partition " + outdated.get(0)
+                throw new ProvisioningException("partition " + outdated.get(0)
                         + " has more replicas than its last move should leave: "
                         + outdated.get(0).replicas() + ". Check its replication factor, then run this Job again");
             }
@@ -206,7 +206,7 @@ public final class ReplicaMoves {
             if (System.nanoTime() > end) {
                 Set<Integer> missing = new TreeSet<>(staying);
                 missing.removeAll(racks.keySet());
-                throw new Problem(
+                throw new ProvisioningException(
                         "brokers " + missing
                                 + " are not running, and would get no replicas. Check why their pods are not ready, then run this Job again");
             }

@@ -1,6 +1,6 @@
 package io.github.kafkak8s.provisioner.replicas;
 
-import io.github.kafkak8s.provisioner.Problem;
+import io.github.kafkak8s.provisioner.ProvisioningException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -62,12 +62,12 @@ final class ReplicaPlan {
      * @param racks of the brokers that may get replicas, by id; empty texts without racks
      * @param leaving brokers that are to have none
      * @param most how many partitions may change
-     * @throws Problem if too few brokers stay for a partition
+     * @throws ProvisioningException if too few brokers stay for a partition
      */
     static List<Partition> of(Map<Integer, String> racks, Set<Integer> leaving, List<Partition> found, int most) {
         for (Partition partition : found) {
             if (partition.replicas().size() > racks.size() && !Collections.disjoint(partition.replicas(), leaving)) {
-                throw new Problem("partition " + partition + " has "
+                throw new ProvisioningException("partition " + partition + " has "
                         + partition.replicas().size() + " replicas, and " + racks.size()
                         + (racks.size() == 1 ? " broker stays" : " brokers stay")
                         + ": keep more brokers, or describe the topic with a lower replicationFactor."
@@ -85,7 +85,7 @@ final class ReplicaPlan {
      * The partitions that get more or fewer replicas. No replica moves at the same time, so the remaining replicas keep their records.
      *
      * @param factors by topic; other topics keep theirs
-     * @throws Problem if too few brokers stay for a factor
+     * @throws ProvisioningException if too few brokers stay for a factor
      */
     static List<Partition> resized(
             Map<Integer, String> racks, Map<String, Factor> factors, List<Partition> found, int most) {
@@ -111,7 +111,7 @@ final class ReplicaPlan {
         int broker = racks.keySet().stream()
                 .filter(free -> !partition.replicas().contains(free))
                 .min((one, other) -> compare(partition, NOBODY, one, other))
-                .orElseThrow(() -> new Problem(
+                .orElseThrow(() -> new ProvisioningException(
                         "topic " + partition.topic() + ": needs " + target + " replicas, but only " + racks.size()
                                 + " of the brokers can hold them. Add brokers, or lower the replication factor"));
         partition.replicas().add(broker);

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.github.kafkak8s.provisioner.Problem;
+import io.github.kafkak8s.provisioner.ProvisioningException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -105,7 +105,7 @@ public final class Secrets {
             context.init(null, trust.getTrustManagers(), null);
             return context;
         } catch (IOException | GeneralSecurityException e) {
-            throw new Problem("the CA of the Kubernetes API cannot be read from " + authority + ": " + e);
+            throw new ProvisioningException("the CA of the Kubernetes API cannot be read from " + authority + ": " + e);
         }
     }
 
@@ -118,7 +118,7 @@ public final class Secrets {
                 return secret;
             }
             if (System.nanoTime() >= end) {
-                throw new Problem("Secret " + title(name)
+                throw new ProvisioningException("Secret " + title(name)
                         + (secret == null ? " does not exist" : " has no " + String.join(" and ", keys))
                         + ". Create it, or check the tool that should create it, then run this Job again");
             }
@@ -159,9 +159,10 @@ public final class Secrets {
                 }
                 if (status == 403 && namespace != null) {
                     // Kubernetes answers the same for a missing namespace. Waiting would delay the other applications.
-                    throw new Problem("Secret " + title(name) + ": this Job has no permission to " + method
-                            + " it. Check that the namespace " + namespace
-                            + " exists. Then apply the manifests or the chart again, and run this Job again");
+                    throw new ProvisioningException(
+                            "Secret " + title(name) + ": this Job has no permission to " + method
+                                    + " it. Check that the namespace " + namespace
+                                    + " exists. Then apply the manifests or the chart again, and run this Job again");
                 }
                 // Without the body, which may repeat what was sent.
                 failure = "HTTP status " + status;
@@ -172,8 +173,8 @@ public final class Secrets {
                 failure = e.getClass().getSimpleName();
             }
         }
-        throw new Problem("Secret " + title(name) + ": the Kubernetes API answers " + method + " with " + failure
-                + ". Check that this Job's Role allows get and patch, and that the Secret is not immutable");
+        throw new ProvisioningException("Secret " + title(name) + ": the Kubernetes API answers " + method + " with "
+                + failure + ". Check that this Job's Role allows get and patch, and that the Secret is not immutable");
     }
 
     private HttpRequest request(String name, String method, String body) throws IOException {
@@ -194,7 +195,7 @@ public final class Secrets {
             return JSON.readTree(body);
         } catch (JsonProcessingException e) {
             // Its message may quote the text.
-            throw new Problem("the Kubernetes API did not answer with JSON");
+            throw new ProvisioningException("the Kubernetes API did not answer with JSON");
         }
     }
 }

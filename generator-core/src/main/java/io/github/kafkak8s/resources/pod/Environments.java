@@ -6,14 +6,15 @@ import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.EnvVarBuilder;
 import io.fabric8.kubernetes.api.model.EnvVarSource;
 import io.fabric8.kubernetes.api.model.EnvVarSourceBuilder;
-import io.github.kafkak8s.config.StartScripts;
 import io.github.kafkak8s.config.security.InheritedLogins;
 import io.github.kafkak8s.config.security.PlainLogins;
+import io.github.kafkak8s.layout.PodPaths;
 import io.github.kafkak8s.layout.PodSet;
 import io.github.kafkak8s.layout.Racks;
 import io.github.kafkak8s.model.placement.Topology;
 import io.github.kafkak8s.model.pod.Environment;
 import io.github.kafkak8s.model.pod.EnvironmentSource;
+import io.github.kafkak8s.scripts.StartScripts;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -27,9 +28,7 @@ public final class Environments {
         variables.add(reference("POD_NAME", EnvironmentSource.field("metadata.name")));
         // Kafka's scripts make this directory at each call; ZooKeeper's write there.
         variables.add(
-                podSet.isKafka()
-                        ? variable("LOG_DIR", StartScripts.RUN_DIR + "/logs")
-                        : variable("ZOO_LOG_DIR", "/tmp"));
+                podSet.isKafka() ? variable("LOG_DIR", PodPaths.RUN_DIR + "/logs") : variable("ZOO_LOG_DIR", "/tmp"));
         if (Racks.isZone(podSet) && Racks.kubectl(podSet).isEmpty()) {
             String label = "metadata.labels['" + Topology.ZONE.key() + "']";
             variables.add(reference(StartScripts.ZONE_VARIABLE, EnvironmentSource.field(label)));

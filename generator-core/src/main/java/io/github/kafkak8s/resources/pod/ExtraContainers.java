@@ -68,7 +68,7 @@ public final class ExtraContainers {
                 .withEnvFrom(Environments.secrets(extra.environment()))
                 .withPorts(ports(extra.ports()))
                 .withResources(resources(extra.resources()))
-                .withSecurityContext(Security.ofContainer())
+                .withSecurityContext(SecurityContexts.ofContainer())
                 .withVolumeMounts(mounts(extra.mounts()));
     }
 

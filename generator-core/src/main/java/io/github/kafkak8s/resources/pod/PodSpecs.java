@@ -26,7 +26,7 @@ public final class PodSpecs {
                 .withAutomountServiceAccountToken(false)
                 // A service named kafka would otherwise set KAFKA_PORT, which Kafka's images take for a setting.
                 .withEnableServiceLinks(false)
-                .withSecurityContext(Security.ofPod(pods.security()))
+                .withSecurityContext(SecurityContexts.ofPod(pods.security()))
                 .withPriorityClassName(pods.classes().priority().orElse(null))
                 .withSchedulerName(pods.classes().scheduler().orElse(null))
                 .withRuntimeClassName(pods.classes().runtime().orElse(null))

@@ -8,11 +8,11 @@ import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.VolumeBuilder;
 import io.fabric8.kubernetes.api.model.VolumeMount;
 import io.fabric8.kubernetes.api.model.VolumeMountBuilder;
-import io.github.kafkak8s.config.StartScripts;
 import io.github.kafkak8s.config.security.TlsConfig;
 import io.github.kafkak8s.layout.DataVolume;
 import io.github.kafkak8s.layout.Layout;
 import io.github.kafkak8s.layout.PodNames;
+import io.github.kafkak8s.layout.PodPaths;
 import io.github.kafkak8s.layout.PodSet;
 import io.github.kafkak8s.layout.TlsSecret;
 import io.github.kafkak8s.model.pod.PodVolume;
@@ -61,10 +61,10 @@ public final class Volumes {
 
     public static List<VolumeMount> mounts(PodSet podSet) {
         List<VolumeMount> mounts = new ArrayList<>();
-        mounts.add(mount(PodNames.CONFIG, StartScripts.CONFIG_DIR, true));
+        mounts.add(mount(PodNames.CONFIG, PodPaths.CONFIG_DIR, true));
         if (podSet.isKafka()) {
             DataVolume.of(podSet).forEach(data -> mounts.add(mount(data.name(), data.mountPath(), false)));
-            mounts.add(mount(PodNames.RUN, StartScripts.RUN_DIR, false));
+            mounts.add(mount(PodNames.RUN, PodPaths.RUN_DIR, false));
         } else {
             // Both from the one claim: a transaction log on an image's own volume would be lost with the pod.
             for (String folder : List.of(PodNames.DATA, "datalog")) {

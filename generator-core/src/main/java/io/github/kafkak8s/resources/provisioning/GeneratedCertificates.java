@@ -6,7 +6,7 @@ import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.ServiceAccountBuilder;
 import io.fabric8.kubernetes.api.model.batch.v1.CronJob;
-import io.github.kafkak8s.config.provisioning.ProvisioningPods;
+import io.github.kafkak8s.containers.ProvisioningPods;
 import io.github.kafkak8s.layout.Labels;
 import io.github.kafkak8s.layout.Layout;
 import io.github.kafkak8s.layout.Names;

@@ -2,7 +2,7 @@ package io.github.kafkak8s.takeover.description;
 
 import io.github.kafkak8s.model.listener.Inherited;
 import io.github.kafkak8s.takeover.input.Field;
-import io.github.kafkak8s.takeover.java.Expression;
+import io.github.kafkak8s.takeover.java.JavaExpression;
 import io.github.kafkak8s.takeover.running.KafkaListeners;
 import io.github.kafkak8s.takeover.running.KafkaSet;
 import java.util.List;
@@ -55,7 +55,7 @@ record BitnamiPasswords(KafkaSet brokers) {
     }
 
     /** Names of users and of the Secret; never a password. */
-    Expression<Inherited> addTo(Expression<Inherited> inherited, String secret, boolean clientsLogIn) {
+    JavaExpression<Inherited> addTo(JavaExpression<Inherited> inherited, String secret, boolean clientsLogIn) {
         variable("KAFKA_INTER_BROKER_PASSWORD").keep("valueFrom", "secretKeyRef", "name");
         Stream.of("KAFKA_INTER_BROKER_USER", "KAFKA_CONTROLLER_USER", "KAFKA_CLIENT_USERS")
                 .forEach(name -> variable(name).keep("value"));

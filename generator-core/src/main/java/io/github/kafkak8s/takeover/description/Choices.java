@@ -6,7 +6,7 @@ import io.github.kafkak8s.model.KafkaCluster;
 import io.github.kafkak8s.takeover.input.Field;
 import io.github.kafkak8s.takeover.input.ImportException;
 import io.github.kafkak8s.takeover.input.Outcome;
-import io.github.kafkak8s.takeover.java.Expression;
+import io.github.kafkak8s.takeover.java.JavaExpression;
 import java.util.Comparator;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
@@ -33,12 +33,12 @@ public final class Choices {
      * @param wayOut what ends the message if rules refuse the description
      * @throws ImportException if there are other findings, or something that nobody can accept
      */
-    public Expression<KafkaCluster> describe(
-            Set<String> accepted, Function<Findings, Expression<KafkaCluster>> description, String wayOut) {
+    public JavaExpression<KafkaCluster> describe(
+            Set<String> accepted, Function<ImportProblems, JavaExpression<KafkaCluster>> description, String wayOut) {
         while (true) {
-            Findings findings = new Findings();
+            ImportProblems findings = new ImportProblems();
             byPath.clear();
-            Expression<KafkaCluster> cluster = description.apply(findings);
+            JavaExpression<KafkaCluster> cluster = description.apply(findings);
             findings.refuseAllBut(accepted);
             List<Problem> problems = Check.problems(cluster.value());
             if (problems.isEmpty()) {

@@ -2,7 +2,7 @@ package io.github.kafkak8s.takeover.description;
 
 import io.github.kafkak8s.model.listener.Inherited;
 import io.github.kafkak8s.model.listener.Inherited.Login;
-import io.github.kafkak8s.takeover.java.Expression;
+import io.github.kafkak8s.takeover.java.JavaExpression;
 import io.github.kafkak8s.takeover.running.Installations.Workloads;
 import io.github.kafkak8s.takeover.running.JaasEntries;
 import io.github.kafkak8s.takeover.running.KafkaListeners;
@@ -22,11 +22,12 @@ record InheritedOptions(Workloads running, JaasEntries entries) {
         return brokers.setting(key).orElse("PLAIN").toUpperCase(Locale.ROOT);
     }
 
-    Expression<Inherited> of() {
+    JavaExpression<Inherited> of() {
         KafkaListeners listeners = brokers().listeners();
         Map<String, Integer> ports = listeners.ports();
         String between = listeners.betweenBrokers();
-        Expression<Inherited> inherited = Expression.of(Inherited::between, between, ports.getOrDefault(between, 9092));
+        JavaExpression<Inherited> inherited =
+                JavaExpression.of(Inherited::between, between, ports.getOrDefault(between, 9092));
         Optional<String> control = listeners.ofControllers().stream()
                 .filter(name -> !brokers().isWithZooKeeper())
                 .findFirst();

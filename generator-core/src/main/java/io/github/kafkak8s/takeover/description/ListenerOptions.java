@@ -6,7 +6,7 @@ import io.github.kafkak8s.model.listener.Certificates;
 import io.github.kafkak8s.model.listener.Listener;
 import io.github.kafkak8s.takeover.input.Field;
 import io.github.kafkak8s.takeover.input.Outcome;
-import io.github.kafkak8s.takeover.java.Expression;
+import io.github.kafkak8s.takeover.java.JavaExpression;
 import io.github.kafkak8s.takeover.running.KafkaListeners;
 import io.github.kafkak8s.takeover.running.KafkaSet;
 import io.github.kafkak8s.takeover.running.ListenerAddress;
@@ -31,11 +31,11 @@ record ListenerOptions(
         OutsideServices outside,
         NodeFiles files,
         InheritedOptions inherited,
-        Findings findings) {
+        ImportProblems findings) {
     /** The listeners of clients. */
-    List<Expression<Listener>> ofClients() {
+    List<JavaExpression<Listener>> ofClients() {
         KafkaListeners listeners = brokers.listeners();
-        List<Expression<Listener>> clients = new ArrayList<>();
+        List<JavaExpression<Listener>> clients = new ArrayList<>();
         for (String name : listeners.ofClients()) {
             OldListener old = OldListener.of(brokers, outside, name);
             listener(old)
@@ -74,7 +74,7 @@ record ListenerOptions(
     }
 
     /** Brokers advertise the same addresses as before, if Services that stay lead from there to each pod. */
-    private Optional<Expression<Listener>> outside(String name, Expression<Listener> listener) {
+    private Optional<JavaExpression<Listener>> outside(String name, JavaExpression<Listener> listener) {
         int port = listener.value().port();
         List<Optional<String>> addresses = outside.sets().stream()
                 .flatMap(set -> set.pods().stream())
@@ -90,7 +90,8 @@ record ListenerOptions(
                         .findFirst()
                         .ifPresent(service -> fixedNodes(name, service));
             }
-            Expression<Listener> reached = listener.with(Listener::access, Expression.of(Access::addresses, each));
+            JavaExpression<Listener> reached =
+                    listener.with(Listener::access, JavaExpression.of(Access::addresses, each));
             return Optional.of(
                     listener.value().isEncrypted()
                             ? reached
@@ -123,32 +124,32 @@ record ListenerOptions(
     }
 
     /** Old and new brokers tell clients of each other only if their listeners have the same name. */
-    private Optional<Expression<Listener>> listener(OldListener old) {
+    private Optional<JavaExpression<Listener>> listener(OldListener old) {
         return withLogins(old)
                 .map(listener -> listener.value().nameInKafka().equals(old.name())
                         ? listener
                         : listener.call(Listener::kafkaName, old.name()));
     }
 
-    private Optional<Expression<Listener>> withLogins(OldListener old) {
+    private Optional<JavaExpression<Listener>> withLogins(OldListener old) {
         PasswordOptions passwords = new PasswordOptions(brokers, inherited.entries(), findings);
         passwords.check(old);
         String name = old.describedName();
         if (old.hasPasswords()) {
-            Expression<Listener> listener = old.tls()
+            JavaExpression<Listener> listener = old.tls()
                     ? withCertificates(PasswordOptions.scram(old, old.port()))
-                    : Expression.of(Listener::inherited, name, old.port());
+                    : JavaExpression.of(Listener::inherited, name, old.port());
             return Optional.of(inherited.hasUsersOf(old.name()) ? listener : passwords.withPlainUsers(listener, old));
         }
         if (!old.mechanisms().isEmpty()) {
             return Optional.empty();
         }
         if (brokers.listeners().protocol(old.name()).equals("PLAINTEXT")) {
-            return Optional.of(Expression.of(Listener::plaintext, name, old.port()));
+            return Optional.of(JavaExpression.of(Listener::plaintext, name, old.port()));
         }
         // At a listener with its own CA, user names get a prefix, which the old ACLs lack.
         if (old.asksForCertificate() && !brokers.hasAuthorizer()) {
-            return Optional.of(withCertificates(Expression.of(Listener::mutualTls, name, old.port())));
+            return Optional.of(withCertificates(JavaExpression.of(Listener::mutualTls, name, old.port())));
         }
         findings.add(
                 "listener:" + old.name(),
@@ -163,22 +164,22 @@ record ListenerOptions(
         return Optional.empty();
     }
 
-    private Expression<Listener> withCertificates(Expression<Listener> listener) {
+    private JavaExpression<Listener> withCertificates(JavaExpression<Listener> listener) {
         return listener.because("Put the old brokers' certificate into this Secret, so that clients keep trusting it.")
                 .with(
                         Listener::certificates,
-                        Expression.of(
+                        JavaExpression.of(
                                 Certificates::secret,
                                 cluster + "-" + listener.value().name() + "-certificate"));
     }
 
     /** The name of the Service with which clients start: it must still be there. */
-    Optional<String> bootstrap(List<Expression<Listener>> described) {
+    Optional<String> bootstrap(List<JavaExpression<Listener>> described) {
         brokers.service()
                 .flatMap(name -> brokers.objects().find("Service", name))
                 .ifPresent(headless -> headless.otherwise(Outcome.OURS, "the generated Service has the same name"));
         List<Integer> clients = described.stream()
-                .map(Expression::value)
+                .map(JavaExpression::value)
                 .filter(listener -> !listener.isOutside())
                 .map(Listener::port)
                 .toList();

@@ -3,7 +3,7 @@ package io.github.kafkak8s.takeover.description;
 import io.github.kafkak8s.model.listener.Listener;
 import io.github.kafkak8s.model.listener.PlainUsers;
 import io.github.kafkak8s.takeover.input.Field;
-import io.github.kafkak8s.takeover.java.Expression;
+import io.github.kafkak8s.takeover.java.JavaExpression;
 import io.github.kafkak8s.takeover.running.JaasEntries;
 import io.github.kafkak8s.takeover.running.KafkaListeners;
 import io.github.kafkak8s.takeover.running.KafkaSet;
@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /** Who logs in to a listener with a password. Kafka stores SCRAM users itself, but PLAIN users are in the old brokers' settings. */
-public record PasswordOptions(KafkaSet brokers, JaasEntries entries, Findings findings) {
+public record PasswordOptions(KafkaSet brokers, JaasEntries entries, ImportProblems findings) {
     /** Names the clients that a listener of ours would lock out. */
     public void check(OldListener old) {
         List<String> others = old.mechanisms().stream()
@@ -46,7 +46,7 @@ public record PasswordOptions(KafkaSet brokers, JaasEntries entries, Findings fi
     }
 
     /** The listener with the same PLAIN users, if the old one has any. */
-    public Expression<Listener> withPlainUsers(Expression<Listener> listener, OldListener old) {
+    public JavaExpression<Listener> withPlainUsers(JavaExpression<Listener> listener, OldListener old) {
         if (!old.mechanisms().contains("PLAIN")) {
             return listener;
         }
@@ -54,17 +54,17 @@ public record PasswordOptions(KafkaSet brokers, JaasEntries entries, Findings fi
         if (entry != null && entry.at("valueFrom", "secretKeyRef").isPresent()) {
             Field reference = entry.keep().at("valueFrom", "secretKeyRef");
             return listener.with(
-                    Listener::plainUsers, Expression.of(PlainUsers::jaas, reference.name(), reference.text("key")));
+                    Listener::plainUsers, JavaExpression.of(PlainUsers::jaas, reference.name(), reference.text("key")));
         }
         String key = old.describedName() + "-users";
         entries.copy(key, brokers, old.name(), "PLAIN");
         return listener.because("TAKEOVER.md copies the PLAIN users into this Secret.")
-                .with(Listener::plainUsers, Expression.of(PlainUsers::jaas, entries.secret(), key));
+                .with(Listener::plainUsers, JavaExpression.of(PlainUsers::jaas, entries.secret(), key));
     }
 
     /** A listener with TLS that accepts the same kinds of SCRAM. */
-    public static Expression<Listener> scram(OldListener old, int port) {
-        Expression<Listener> listener = Expression.of(Listener::scram, old.describedName(), port);
+    public static JavaExpression<Listener> scram(OldListener old, int port) {
+        JavaExpression<Listener> listener = JavaExpression.of(Listener::scram, old.describedName(), port);
         return old.mechanisms().contains("SCRAM-SHA-256") ? listener.call(Listener::scramSha256) : listener;
     }
 }

@@ -7,7 +7,7 @@ import io.github.kafkak8s.model.placement.Toleration;
 import io.github.kafkak8s.model.placement.Topology;
 import io.github.kafkak8s.takeover.input.Field;
 import io.github.kafkak8s.takeover.input.Outcome;
-import io.github.kafkak8s.takeover.java.Expression;
+import io.github.kafkak8s.takeover.java.JavaExpression;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -23,19 +23,19 @@ public record PlacementOptions(Field pod, String path, Choices choices) {
     private static final String REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution";
     private static final String PREFERRED = "preferredDuringSchedulingIgnoredDuringExecution";
 
-    public <G extends PodGroup<G>> Expression<G> of(Expression<G> group) {
+    public <G extends PodGroup<G>> JavaExpression<G> of(JavaExpression<G> group) {
         return group.callIfPresent(
                         PodGroup::priorityClass, choices.take(pod.at("priorityClassName"), path + ".priorityClass"))
                 .with(PodGroup::placement, placement());
     }
 
     /** What pods have by default. */
-    public static Expression<Placement> standardPlacement() {
-        return Expression.of(Placement::preferSeparate, Topology.HOST).call(Placement::spread, Topology.ZONE);
+    public static JavaExpression<Placement> standardPlacement() {
+        return JavaExpression.of(Placement::preferSeparate, Topology.HOST).call(Placement::spread, Topology.ZONE);
     }
 
-    private Expression<Placement> placement() {
-        Expression<Placement> placement = standardPlacement();
+    private JavaExpression<Placement> placement() {
+        JavaExpression<Placement> placement = standardPlacement();
         Field affinity = pod.at("affinity");
         affinity.at("podAntiAffinity")
                 .became(
@@ -49,7 +49,7 @@ public record PlacementOptions(Field pod, String path, Choices choices) {
         placement = nodes(placement, affinity.at("nodeAffinity"));
         for (Field toleration : pod.items("tolerations")) {
             String key = toleration.text("key");
-            Optional<Expression<Toleration>> said = choices.take(
+            Optional<JavaExpression<Toleration>> said = choices.take(
                     toleration,
                     path + ".placement.tolerations[" + key + "]",
                     toleration.given("operator").orElse("Equal"),
@@ -59,12 +59,12 @@ public record PlacementOptions(Field pod, String path, Choices choices) {
         return placement;
     }
 
-    private static Expression<Toleration> toleration(Field field, String key, String operator) {
-        Expression<Toleration> toleration = key.isEmpty()
-                ? Expression.of(Toleration::everything)
+    private static JavaExpression<Toleration> toleration(Field field, String key, String operator) {
+        JavaExpression<Toleration> toleration = key.isEmpty()
+                ? JavaExpression.of(Toleration::everything)
                 : operator.equals("Exists")
-                        ? Expression.of(Toleration::exists, key)
-                        : Expression.of(Toleration::equal, key, field.text("value"));
+                        ? JavaExpression.of(Toleration::exists, key)
+                        : JavaExpression.of(Toleration::equal, key, field.text("value"));
         for (Toleration.Effect effect : Toleration.Effect.values()) {
             if (effect.toString().equals(field.text("effect"))) {
                 toleration = toleration.call(Toleration::effect, effect);
@@ -75,30 +75,30 @@ public record PlacementOptions(Field pod, String path, Choices choices) {
     }
 
     /** The effect comes first, so that the source says what is tolerated for so long. */
-    public static Expression<Toleration> evictAfter(Expression<Toleration> toleration, Duration period) {
+    public static JavaExpression<Toleration> evictAfter(JavaExpression<Toleration> toleration, Duration period) {
         return toleration.call(Toleration::effect, Toleration.Effect.NO_EXECUTE).call(Toleration::evictAfter, period);
     }
 
-    private Expression<Placement> nodes(Expression<Placement> before, Field affinity) {
-        Expression<Placement> placement = before;
+    private JavaExpression<Placement> nodes(JavaExpression<Placement> before, Field affinity) {
+        JavaExpression<Placement> placement = before;
         List<Field> terms = affinity.items(REQUIRED, "nodeSelectorTerms");
         // One of several is enough, which no description says.
         for (Field term : terms.size() == 1 ? terms : List.<Field>of()) {
             for (Field labels : term.items("matchExpressions")) {
-                Optional<Expression<NodeLabels>> said = labels(labels, "onNodes");
+                Optional<JavaExpression<NodeLabels>> said = labels(labels, "onNodes");
                 placement = said.isPresent() ? placement.with(Placement::onNodes, said.get()) : placement;
             }
         }
         for (Field preference : affinity.items(PREFERRED)) {
             for (Field labels : preference.items("preference", "matchExpressions")) {
-                Optional<Expression<NodeLabels>> said = labels(labels, "preferNodes");
+                Optional<JavaExpression<NodeLabels>> said = labels(labels, "preferNodes");
                 placement = said.isPresent() ? placement.with(Placement::preferNodes, said.get()) : placement;
             }
         }
         return placement;
     }
 
-    private Optional<Expression<NodeLabels>> labels(Field field, String option) {
+    private Optional<JavaExpression<NodeLabels>> labels(Field field, String option) {
         String label = field.text("key");
         String[] values = field.items("values").stream().map(Field::text).toArray(String[]::new);
         return choices.take(
@@ -106,10 +106,10 @@ public record PlacementOptions(Field pod, String path, Choices choices) {
                 path + ".placement." + option + "[" + label + "]",
                 field.text("operator"),
                 operator -> switch (operator) {
-                    case "In" -> Expression.of(NodeLabels::in, label, values);
-                    case "NotIn" -> Expression.of(NodeLabels::notIn, label, values);
-                    case "Exists" -> Expression.of(NodeLabels::exists, label);
-                    case "DoesNotExist" -> Expression.of(NodeLabels::doesNotExist, label);
+                    case "In" -> JavaExpression.of(NodeLabels::in, label, values);
+                    case "NotIn" -> JavaExpression.of(NodeLabels::notIn, label, values);
+                    case "Exists" -> JavaExpression.of(NodeLabels::exists, label);
+                    case "DoesNotExist" -> JavaExpression.of(NodeLabels::doesNotExist, label);
                     default ->
                         throw new IllegalArgumentException("kafka-k8s does not support the operator " + operator);
                 });

@@ -4,7 +4,7 @@ import io.github.kafkak8s.model.PodGroup;
 import io.github.kafkak8s.model.pod.PodSecurity;
 import io.github.kafkak8s.takeover.input.Field;
 import io.github.kafkak8s.takeover.input.Outcome;
-import io.github.kafkak8s.takeover.java.Expression;
+import io.github.kafkak8s.takeover.java.JavaExpression;
 import io.github.kafkak8s.takeover.running.Distribution;
 import io.github.kafkak8s.takeover.running.KafkaSet;
 import io.github.kafkak8s.takeover.running.KafkaSettings;
@@ -18,7 +18,7 @@ import java.util.Optional;
  */
 public record PodOptions(KafkaSet set, String path, Choices choices) {
     /** The group with all of them. */
-    <G extends PodGroup<G>> Expression<G> of(Expression<G> group) {
+    <G extends PodGroup<G>> JavaExpression<G> of(JavaExpression<G> group) {
         Field spec = set.object().at("spec");
         set.object().keep("metadata", "name");
         spec.keep("replicas");
@@ -30,19 +30,20 @@ public record PodOptions(KafkaSet set, String path, Choices choices) {
                             Outcome.OURS,
                             "this Service is for clients, so the new pods get a separate headless Service");
         }
-        Expression<G> pods = group.call(PodGroup::name, set.name()).callIfPresent(PodGroup::serviceName, set.service());
+        JavaExpression<G> pods =
+                group.call(PodGroup::name, set.name()).callIfPresent(PodGroup::serviceName, set.service());
         return anew(security(pods));
     }
 
     /** The group without what only the old pods' successors need: their names, and the owner of their files. */
-    public <G extends PodGroup<G>> Expression<G> anew(Expression<G> group) {
+    public <G extends PodGroup<G>> JavaExpression<G> anew(JavaExpression<G> group) {
         set.pod().items("containers").stream()
                 .filter(container -> container != set.container())
                 .forEach(beside -> beside.became(
                         Outcome.LEFT,
                         "a sidecar container. If you still need it, add it with additions(…); see docs/pods.md"));
         Field options = set.variable("KAFKA_HEAP_OPTS");
-        Expression<G> pods = new ResourceOptions(set.container().at("resources"), path, choices)
+        JavaExpression<G> pods = new ResourceOptions(set.container().at("resources"), path, choices)
                 .of(group, options, KafkaSettings.value(options));
         return new PlacementOptions(set.pod(), path, choices).of(timing(pods));
     }
@@ -53,12 +54,12 @@ public record PodOptions(KafkaSet set, String path, Choices choices) {
                 .toArray(String[]::new);
     }
 
-    private <G extends PodGroup<G>> Expression<G> timing(Expression<G> before) {
+    private <G extends PodGroup<G>> JavaExpression<G> timing(JavaExpression<G> before) {
         Field scheduler = set.pod().at("schedulerName");
         Optional<String> own = scheduler.text().equals("default-scheduler")
                 ? Optional.empty()
                 : choices.take(scheduler, path + ".scheduler");
-        Expression<G> pods = before.callIfPresent(PodGroup::scheduler, own);
+        JavaExpression<G> pods = before.callIfPresent(PodGroup::scheduler, own);
         Field grace = set.pod().at("terminationGracePeriodSeconds");
         Duration ours = pods.value().pods().timing().shutdownGrace();
         Optional<Duration> longer = choices.take(
@@ -71,7 +72,7 @@ public record PodOptions(KafkaSet set, String path, Choices choices) {
     }
 
     /** The owner of the files on the volumes. */
-    private <G extends PodGroup<G>> Expression<G> security(Expression<G> pods) {
+    private <G extends PodGroup<G>> JavaExpression<G> security(JavaExpression<G> pods) {
         Field ofPod = set.pod().at("securityContext");
         Field ofContainer = set.container().at("securityContext");
         Field user = ofContainer.at("runAsUser").isPresent() ? ofContainer.at("runAsUser") : ofPod.at("runAsUser");
@@ -86,6 +87,6 @@ public record PodOptions(KafkaSet set, String path, Choices choices) {
         }
         long files = choices.take(ofPod.at("fsGroup"), path + ".security.fsGroup", Long::valueOf)
                 .orElse(id.get());
-        return pods.with(PodGroup::security, Expression.of(PodSecurity::of, id.get(), files));
+        return pods.with(PodGroup::security, JavaExpression.of(PodSecurity::of, id.get(), files));
     }
 }

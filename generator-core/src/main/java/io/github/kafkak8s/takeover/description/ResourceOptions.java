@@ -6,7 +6,7 @@ import io.github.kafkak8s.model.unit.Cpu;
 import io.github.kafkak8s.model.unit.Size;
 import io.github.kafkak8s.takeover.input.Field;
 import io.github.kafkak8s.takeover.input.Outcome;
-import io.github.kafkak8s.takeover.java.Expression;
+import io.github.kafkak8s.takeover.java.JavaExpression;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -31,7 +31,7 @@ public record ResourceOptions(Field resources, String path, Choices choices) {
      * @param options the field that sets the heap
      * @param jvm its value, as options of the JVM
      */
-    public <G extends PodGroup<G>> Expression<G> of(Expression<G> pods, Field options, String jvm) {
+    public <G extends PodGroup<G>> JavaExpression<G> of(JavaExpression<G> pods, Field options, String jvm) {
         Field memory = resources.at("limits", "memory").isPresent()
                 ? resources.at("limits", "memory")
                 : resources.at("requests", "memory");
@@ -49,7 +49,7 @@ public record ResourceOptions(Field resources, String path, Choices choices) {
         }
         Cpu cpu = choices.take(resources.at("requests", "cpu"), path + ".resources.cpu", Cpu::of)
                 .orElse(ours.cpu());
-        return pods.with(PodGroup::resources, Expression.of(Resources::of, cpu, room))
+        return pods.with(PodGroup::resources, JavaExpression.of(Resources::of, cpu, room))
                 .callIfPresent(PodGroup::heap, heap);
     }
 

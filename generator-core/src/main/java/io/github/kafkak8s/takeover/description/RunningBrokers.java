@@ -9,7 +9,7 @@ import io.github.kafkak8s.model.listener.Listener;
 import io.github.kafkak8s.model.listener.Security;
 import io.github.kafkak8s.model.network.Networking;
 import io.github.kafkak8s.takeover.input.ImportException;
-import io.github.kafkak8s.takeover.java.Expression;
+import io.github.kafkak8s.takeover.java.JavaExpression;
 import io.github.kafkak8s.takeover.running.ClusterDomain;
 import io.github.kafkak8s.takeover.running.Installations.Workloads;
 import io.github.kafkak8s.takeover.running.JaasEntries;
@@ -52,7 +52,7 @@ public final class RunningBrokers {
      * @param accepted names of findings that somebody has accepted
      * @throws ImportException if there are others, or something that nobody can accept
      */
-    public Expression<KafkaCluster> describe(Set<String> accepted) {
+    public JavaExpression<KafkaCluster> describe(Set<String> accepted) {
         return choices.describe(accepted, this::cluster, "\n" + Obstacles.WAY_OUT);
     }
 
@@ -61,17 +61,17 @@ public final class RunningBrokers {
         return caveats;
     }
 
-    private Expression<KafkaCluster> cluster(Findings findings) {
+    private JavaExpression<KafkaCluster> cluster(ImportProblems findings) {
         // Controllers that are brokers, too, are the brokers of the description; others make a pool.
         List<KafkaSet> brokers = running.brokers();
         Optional<KafkaSet> controllers =
                 sets.stream().filter(set -> !set.isBroker()).findFirst();
         KafkaSet first = brokers.get(0);
         KafkaVersion version = Versions.of(first);
-        Expression<KafkaCluster> cluster = Expression.of(KafkaCluster::named, running.name())
+        JavaExpression<KafkaCluster> cluster = JavaExpression.of(KafkaCluster::named, running.name())
                 .call(KafkaCluster::namespace, first.namespace())
                 .call(KafkaCluster::version, version);
-        Expression<Brokers> ofFirst = brokers(first, "brokers");
+        JavaExpression<Brokers> ofFirst = brokers(first, "brokers");
         SettingOptions options = new SettingOptions(version, choices, findings);
         SortedMap<String, String> settings = options.ofBrokers(first);
         first.object().keep("metadata", "namespace");
@@ -89,15 +89,15 @@ public final class RunningBrokers {
             String prefix = running.name() + "-";
             String pool = more.name().startsWith(prefix) ? more.name().substring(prefix.length()) : more.name();
             String path = "brokerPools[" + pool + "]";
-            Expression<Brokers> ofPool = brokers(more, path);
+            JavaExpression<Brokers> ofPool = brokers(more, path);
             cluster = cluster.with(
                     KafkaCluster::brokerPool, pool, SettingOptions.write(options.of(more, path, settings), ofPool));
         }
         InheritedOptions connections = new InheritedOptions(running, entries);
         ListenerOptions listeners =
                 new ListenerOptions(running.name(), first, new OutsideServices(brokers), files, connections, findings);
-        List<Expression<Listener>> clients = listeners.ofClients();
-        Expression<Inherited> inherited = connections.of();
+        List<JavaExpression<Listener>> clients = listeners.ofClients();
+        JavaExpression<Inherited> inherited = connections.of();
         Optional<String> bootstrap = listeners.bootstrap(clients);
         caveats = findings.caveats();
         return cluster.change(
@@ -118,7 +118,7 @@ public final class RunningBrokers {
                 .withAll(KafkaCluster::listeners, clients, Listener[]::new);
     }
 
-    private String clusterId(Findings findings) {
+    private String clusterId(ImportProblems findings) {
         List<String> ids = sets.stream()
                 .flatMap(set -> set.pods().stream())
                 .flatMap(pod -> files.clusterId(pod).stream())
@@ -131,8 +131,9 @@ public final class RunningBrokers {
         return ids.get(0);
     }
 
-    private Expression<Brokers> brokers(KafkaSet set, String path) {
-        Expression<Brokers> brokers = new PodOptions(set, path, choices).of(Expression.of(Brokers::of, set.replicas()));
+    private JavaExpression<Brokers> brokers(KafkaSet set, String path) {
+        JavaExpression<Brokers> brokers =
+                new PodOptions(set, path, choices).of(JavaExpression.of(Brokers::of, set.replicas()));
         List<Integer> ids = ids(set);
         // With ZooKeeper, Kafka generates ids from 1001 on. Counting from there is not allowed, but naming them is.
         boolean areGenerated = set.isWithZooKeeper() && ids.stream().anyMatch(id -> id > HIGHEST_CHOSEN_ID);
@@ -145,9 +146,9 @@ public final class RunningBrokers {
                 .with(Brokers::storage, StorageOptions.of(set, places));
     }
 
-    private Expression<KRaft.Dedicated> controllers(KafkaSet set, boolean dynamic, Findings findings) {
-        Expression<KRaft.Dedicated> controllers =
-                new PodOptions(set, "coordination", choices).of(Expression.of(KRaft::dedicated, set.replicas()));
+    private JavaExpression<KRaft.Dedicated> controllers(KafkaSet set, boolean dynamic, ImportProblems findings) {
+        JavaExpression<KRaft.Dedicated> controllers =
+                new PodOptions(set, "coordination", choices).of(JavaExpression.of(KRaft::dedicated, set.replicas()));
         List<Integer> ids = ids(set);
         if (!isInRow(ids)) {
             findings.error("The controllers have the node IDs " + ids

@@ -1,9 +1,9 @@
 package io.github.kafkak8s.takeover.description;
 
-import io.github.kafkak8s.check.keys.TopicKeys;
+import io.github.kafkak8s.check.settings.TopicKeys;
 import io.github.kafkak8s.model.provisioning.Topic;
 import io.github.kafkak8s.takeover.input.TopicList.RunningTopic;
-import io.github.kafkak8s.takeover.java.Expression;
+import io.github.kafkak8s.takeover.java.JavaExpression;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -17,7 +17,7 @@ public final class RunningTopics {
     private RunningTopics() {}
 
     /** All but the internal ones. No setting is left out because a rule refuses it: the Job would then remove it from the topic. */
-    public static List<Expression<Topic>> of(List<RunningTopic> topics) {
+    public static List<JavaExpression<Topic>> of(List<RunningTopic> topics) {
         boolean isMirrored = topics.stream().anyMatch(topic -> topic.name().matches("mm2-.*\\.internal"));
         return topics.stream()
                 .filter(topic -> !(isMirrored && topic.name().equals("heartbeats")))
@@ -26,8 +26,8 @@ public final class RunningTopics {
                 .toList();
     }
 
-    private static Expression<Topic> describe(RunningTopic running) {
-        Expression<Topic> topic = Expression.of(Topic::named, running.name())
+    private static JavaExpression<Topic> describe(RunningTopic running) {
+        JavaExpression<Topic> topic = JavaExpression.of(Topic::named, running.name())
                 .call(Topic::partitions, running.partitions())
                 .call(Topic::replicationFactor, running.replicationFactor());
         for (Map.Entry<String, String> setting : running.settings().entrySet()) {

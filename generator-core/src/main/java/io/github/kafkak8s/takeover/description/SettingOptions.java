@@ -1,14 +1,14 @@
 package io.github.kafkak8s.takeover.description;
 
-import io.github.kafkak8s.check.keys.BrokerKey;
-import io.github.kafkak8s.check.keys.BrokerKeys;
+import io.github.kafkak8s.check.settings.BrokerKey;
+import io.github.kafkak8s.check.settings.BrokerKeys;
 import io.github.kafkak8s.layout.RenderedKeys;
 import io.github.kafkak8s.model.Brokers;
 import io.github.kafkak8s.model.KafkaVersion;
 import io.github.kafkak8s.model.broker.BrokerConfig;
 import io.github.kafkak8s.takeover.input.Field;
 import io.github.kafkak8s.takeover.input.Outcome;
-import io.github.kafkak8s.takeover.java.Expression;
+import io.github.kafkak8s.takeover.java.JavaExpression;
 import io.github.kafkak8s.takeover.running.KafkaSet;
 import io.github.kafkak8s.takeover.running.KafkaSettings;
 import java.util.List;
@@ -20,7 +20,7 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /** Kafka's settings: those that somebody chose, and those without which running topics would behave differently. */
-public record SettingOptions(KafkaVersion version, Choices choices, Findings findings) {
+public record SettingOptions(KafkaVersion version, Choices choices, ImportProblems findings) {
     public static final String MIN_INSYNC = "min.insync.replicas";
     /** Why a new cluster lacks the timestamp settings of the old brokers and topics. */
     public static final String AFTER_THE_SWITCH =
@@ -162,9 +162,9 @@ public record SettingOptions(KafkaVersion version, Choices choices, Findings fin
     }
 
     /** Adds all settings to brokers, which have none yet. */
-    public static Expression<Brokers> write(Map<String, String> settings, Expression<Brokers> brokers) {
+    public static JavaExpression<Brokers> write(Map<String, String> settings, JavaExpression<Brokers> brokers) {
         return brokers.change(Brokers::config, "c", BrokerConfig.empty(), config -> {
-            Expression<BrokerConfig> all = config;
+            JavaExpression<BrokerConfig> all = config;
             for (Map.Entry<String, String> setting : settings.entrySet()) {
                 String reason = REASONS.getOrDefault(setting.getKey(), REASONS.getOrDefault(setting.toString(), ""));
                 all = all.because(reason).call(BrokerConfig::set, setting.getKey(), setting.getValue());

@@ -19,7 +19,7 @@ final class SettingSources {
 
     private SettingSources() {}
 
-    static void check(KafkaSet set, Findings findings) {
+    static void check(KafkaSet set, ImportProblems findings) {
         // Bitnami's charts add it to the file of settings.
         set.pod().items("volumes").stream()
                 .filter(volume -> volume.name().equals("kafka-secret-config")

@@ -7,7 +7,7 @@ import io.github.kafkak8s.model.unit.Size;
 import io.github.kafkak8s.takeover.input.Field;
 import io.github.kafkak8s.takeover.input.ImportException;
 import io.github.kafkak8s.takeover.input.Outcome;
-import io.github.kafkak8s.takeover.java.Expression;
+import io.github.kafkak8s.takeover.java.JavaExpression;
 import io.github.kafkak8s.takeover.running.KafkaSet;
 import io.github.kafkak8s.takeover.running.Place;
 import java.util.ArrayList;
@@ -20,19 +20,19 @@ public final class StorageOptions {
     private StorageOptions() {}
 
     /** The claims of these places, which have the names that they have now. */
-    static Expression<? extends Storage> of(KafkaSet set, List<Place> places) {
-        List<Expression<? extends Volume>> claims = new ArrayList<>();
+    static JavaExpression<? extends Storage> of(KafkaSet set, List<Place> places) {
+        List<JavaExpression<? extends Volume>> claims = new ArrayList<>();
         for (Place place : places) {
             Field template = place.claim().orElseThrow();
             String name = place.name();
             if (place.isExisting()) {
                 template.keep();
-                claims.add(Expression.of(Storage::existingClaim, name));
+                claims.add(JavaExpression.of(Storage::existingClaim, name));
                 continue;
             }
             template.keep("metadata", "name");
             template.otherwise(Outcome.OURS, "existing claims stay unchanged");
-            Expression<Claim> claim = claim(set, template);
+            JavaExpression<Claim> claim = claim(set, template);
             String ours = claims.isEmpty() ? "data" : "data-" + claims.size();
             claims.add(name.equals(ours) ? claim : claim.call(Claim::named, name));
         }
@@ -40,7 +40,7 @@ public final class StorageOptions {
     }
 
     /** Claims like the old ones, even if the records missed them. Empty if the pods have none, or the input lacks their size. */
-    public static Optional<Expression<? extends Storage>> like(KafkaSet set) {
+    public static Optional<JavaExpression<? extends Storage>> like(KafkaSet set) {
         List<Field> used = Place.of(set).stream()
                 .flatMap(place -> place.claim().stream())
                 .distinct()
@@ -48,19 +48,19 @@ public final class StorageOptions {
         Stream<Field> any = Stream.concat(
                 set.object().items("spec", "volumeClaimTemplates").stream(),
                 set.pod().items("volumes").stream().map(volume -> volume.at("persistentVolumeClaim")));
-        List<Expression<? extends Volume>> claims = (used.isEmpty()
+        List<JavaExpression<? extends Volume>> claims = (used.isEmpty()
                         ? any.filter(Field::isPresent).limit(1)
                         : used.stream())
                 .flatMap(claim -> claim.at("claimName").isPresent()
                         ? set.objects().find("PersistentVolumeClaim", claim.text("claimName")).stream()
                         : Stream.of(claim))
-                .<Expression<? extends Volume>>map(claim -> claim(set, claim))
+                .<JavaExpression<? extends Volume>>map(claim -> claim(set, claim))
                 .toList();
         return claims.isEmpty() ? Optional.empty() : Optional.of(all(claims));
     }
 
-    private static Expression<Claim> claim(KafkaSet set, Field template) {
-        return Expression.of(Storage::claim, size(set, template, template.name()))
+    private static JavaExpression<Claim> claim(KafkaSet set, Field template) {
+        return JavaExpression.of(Storage::claim, size(set, template, template.name()))
                 .callIfPresent(
                         Claim::storageClass,
                         template.keep("spec", "storageClassName").given())
@@ -71,8 +71,8 @@ public final class StorageOptions {
                                 .filter(name -> !name.isEmpty()));
     }
 
-    public static Expression<? extends Storage> all(List<Expression<? extends Volume>> volumes) {
-        return volumes.size() == 1 ? volumes.get(0) : Expression.ofAll(Storage::jbod, volumes, Volume[]::new);
+    public static JavaExpression<? extends Storage> all(List<JavaExpression<? extends Volume>> volumes) {
+        return volumes.size() == 1 ? volumes.get(0) : JavaExpression.ofAll(Storage::jbod, volumes, Volume[]::new);
     }
 
     /** Claims may have grown since the template was written; the smallest decides what fits on all. */

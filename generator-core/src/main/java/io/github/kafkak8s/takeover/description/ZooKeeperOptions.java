@@ -2,7 +2,7 @@ package io.github.kafkak8s.takeover.description;
 
 import io.github.kafkak8s.model.ZooKeeper;
 import io.github.kafkak8s.takeover.input.Field;
-import io.github.kafkak8s.takeover.java.Expression;
+import io.github.kafkak8s.takeover.java.JavaExpression;
 import io.github.kafkak8s.takeover.running.KafkaSet;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -17,7 +17,7 @@ public final class ZooKeeperOptions {
 
     private ZooKeeperOptions() {}
 
-    static Expression<ZooKeeper.External> of(KafkaSet set, Findings findings) {
+    static JavaExpression<ZooKeeper.External> of(KafkaSet set, ImportProblems findings) {
         set.settings().get("zookeeper.connect").keep();
         secured(set)
                 .ifPresent(field -> findings.add(
@@ -30,9 +30,9 @@ public final class ZooKeeperOptions {
     }
 
     /** An ensemble that exists. Kafka takes port 2181 where there is none, and the description wants it. */
-    public static Expression<ZooKeeper.External> external(String connect) {
+    public static JavaExpression<ZooKeeper.External> external(String connect) {
         int chroot = connect.contains("/") ? connect.indexOf('/') : connect.length();
-        return Expression.of(
+        return JavaExpression.of(
                 ZooKeeper::external,
                 Stream.of(connect.substring(0, chroot).split(",", -1))
                                 .map(server -> server.strip() + (server.matches(".*:[0-9]+\\s*") ? "" : ":2181"))

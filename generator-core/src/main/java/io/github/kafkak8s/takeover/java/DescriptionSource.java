@@ -16,7 +16,11 @@ public final class DescriptionSource {
      * @param about one sentence, without texts of the input
      */
     public static String of(
-            Expression<KafkaCluster> cluster, String packageName, String className, String environment, String about) {
+            JavaExpression<KafkaCluster> cluster,
+            String packageName,
+            String className,
+            String environment,
+            String about) {
         Set<String> imports = new TreeSet<>(cluster.code().imports());
         imports.add(KafkaClusterDefinition.class.getName());
         StringBuilder text = new StringBuilder(packageName.isEmpty() ? "" : "package " + packageName + ";\n\n");

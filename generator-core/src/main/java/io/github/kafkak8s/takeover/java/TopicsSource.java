@@ -16,7 +16,7 @@ public final class TopicsSource {
     private TopicsSource() {}
 
     /** The text of the class. */
-    public static String of(List<Expression<Topic>> topics, String packageName, String className) {
+    public static String of(List<JavaExpression<Topic>> topics, String packageName, String className) {
         List<String> parts = new ArrayList<>();
         for (int from = 0; from < topics.size(); from += PER_METHOD) {
             parts.add(topics.subList(from, Math.min(from + PER_METHOD, topics.size())).stream()

@@ -8,7 +8,7 @@ import io.github.kafkak8s.model.KafkaVersion;
 import io.github.kafkak8s.model.companion.MirrorMaker;
 import io.github.kafkak8s.model.network.Networking;
 import io.github.kafkak8s.takeover.description.Choices;
-import io.github.kafkak8s.takeover.description.Findings;
+import io.github.kafkak8s.takeover.description.ImportProblems;
 import io.github.kafkak8s.takeover.description.OldListener;
 import io.github.kafkak8s.takeover.description.PasswordOptions;
 import io.github.kafkak8s.takeover.description.PodOptions;
@@ -18,7 +18,7 @@ import io.github.kafkak8s.takeover.description.Versions;
 import io.github.kafkak8s.takeover.input.Field;
 import io.github.kafkak8s.takeover.input.ImportException;
 import io.github.kafkak8s.takeover.input.Outcome;
-import io.github.kafkak8s.takeover.java.Expression;
+import io.github.kafkak8s.takeover.java.JavaExpression;
 import io.github.kafkak8s.takeover.running.ClusterDomain;
 import io.github.kafkak8s.takeover.running.Installations.Workloads;
 import io.github.kafkak8s.takeover.running.JaasEntries;
@@ -52,11 +52,11 @@ public final class CopiedBrokers {
      * @param accepted names of findings that somebody has accepted
      * @throws ImportException if there are others, or something that nobody can accept
      */
-    public Expression<KafkaCluster> describe(Set<String> accepted) {
+    public JavaExpression<KafkaCluster> describe(Set<String> accepted) {
         return choices.describe(accepted, this::cluster, "");
     }
 
-    private Expression<KafkaCluster> cluster(Findings findings) {
+    private JavaExpression<KafkaCluster> cluster(ImportProblems findings) {
         if (!first.showsSettings()) {
             findings.add(
                     "settings:" + first.name(),
@@ -70,11 +70,12 @@ public final class CopiedBrokers {
         int count = oldCount == 2 ? 3 : oldCount;
         first.object().at("spec", "replicas").became(Outcome.OURS, "the new cluster has at least as many brokers");
         first.object().keep("metadata", "namespace");
-        Expression<KafkaCluster> cluster = NewCluster.withQuorum(
+        JavaExpression<KafkaCluster> cluster = NewCluster.withQuorum(
                 NewCluster.named(running.name(), first.namespace()).call(KafkaCluster::version, version), count);
 
-        Expression<Brokers> pods = new PodOptions(first, "brokers", choices).anew(Expression.of(Brokers::of, count));
-        Expression<Brokers> brokers = StorageOptions.like(first)
+        JavaExpression<Brokers> pods =
+                new PodOptions(first, "brokers", choices).anew(JavaExpression.of(Brokers::of, count));
+        JavaExpression<Brokers> brokers = StorageOptions.like(first)
                 .map(storage -> pods.with(Brokers::storage, storage))
                 .orElse(pods);
         SortedMap<String, String> settings = new SettingOptions(version, choices, findings).ofNewCluster(first);
@@ -107,7 +108,7 @@ public final class CopiedBrokers {
     }
 
     /** A selector such as {@code app.kubernetes.io/name: kafka} fits the pods of both clusters. */
-    private void selectors(KafkaCluster cluster, Findings findings) {
+    private void selectors(KafkaCluster cluster, ImportProblems findings) {
         Map<String, String> labels = Labels.ofPods(Layout.of(cluster).brokers());
         running.objects().ofKind("Service").filter(first::isSelectedBy).forEach(service -> {
             Field selector = service.at("spec", "selector");
@@ -122,7 +123,7 @@ public final class CopiedBrokers {
         });
     }
 
-    private Optional<Expression<MirrorMaker>> mirror() {
+    private Optional<JavaExpression<MirrorMaker>> mirror() {
         KafkaListeners all = first.listeners();
         List<OldListener> listeners =
                 listeners(Stream.concat(all.ofClients().stream(), Stream.of(all.betweenBrokers())));
@@ -133,10 +134,10 @@ public final class CopiedBrokers {
                 .filter(old -> !old.isOutside())
                 .or(() -> NewCluster.forMirror(listeners, first.hasAuthorizer()))
                 .map(old -> {
-                    Expression<MirrorMaker> mirror = NewCluster.mirror(old, running.name() + "-old-ca");
+                    JavaExpression<MirrorMaker> mirror = NewCluster.mirror(old, running.name() + "-old-ca");
                     return old.asksForCertificate()
                             ? mirror.call(
-                                    (Expression.Method2<MirrorMaker, String, MirrorMaker>)
+                                    (JavaExpression.Method2<MirrorMaker, String, MirrorMaker>)
                                             MirrorMaker::clientCertificate,
                                     NewCluster.MIRROR_USER)
                             : mirror;

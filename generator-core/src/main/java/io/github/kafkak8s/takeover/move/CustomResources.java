@@ -3,7 +3,7 @@ package io.github.kafkak8s.takeover.move;
 import io.github.kafkak8s.model.KafkaCluster;
 import io.github.kafkak8s.takeover.description.Choices;
 import io.github.kafkak8s.takeover.input.ImportException;
-import io.github.kafkak8s.takeover.java.Expression;
+import io.github.kafkak8s.takeover.java.JavaExpression;
 import io.github.kafkak8s.takeover.running.Installations.Resource;
 import java.util.Set;
 
@@ -14,7 +14,7 @@ public record CustomResources(Resource resource) {
      *
      * @throws ImportException if no description says it
      */
-    public Expression<KafkaCluster> describe(Set<String> accepted) {
+    public JavaExpression<KafkaCluster> describe(Set<String> accepted) {
         Choices choices = new Choices();
         ResourceFields fields = new ResourceFields(choices);
         return choices.describe(

@@ -14,13 +14,13 @@ import io.github.kafkak8s.model.storage.EmptyDir;
 import io.github.kafkak8s.model.storage.Storage;
 import io.github.kafkak8s.model.unit.Cpu;
 import io.github.kafkak8s.model.unit.Size;
-import io.github.kafkak8s.takeover.description.Findings;
+import io.github.kafkak8s.takeover.description.ImportProblems;
 import io.github.kafkak8s.takeover.description.PlacementOptions;
 import io.github.kafkak8s.takeover.description.SettingOptions;
 import io.github.kafkak8s.takeover.description.ZooKeeperOptions;
 import io.github.kafkak8s.takeover.input.Field;
 import io.github.kafkak8s.takeover.input.Outcome;
-import io.github.kafkak8s.takeover.java.Expression;
+import io.github.kafkak8s.takeover.java.JavaExpression;
 import io.github.kafkak8s.takeover.running.Installations.Resource;
 import java.time.Duration;
 import java.util.List;
@@ -31,8 +31,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** A {@code Kafkacluster}, whose brokers need ZooKeeper. */
-record KafkaclusterResource(Resource resource, ResourceFields fields, Findings findings) {
-    Expression<KafkaCluster> describe() {
+record KafkaclusterResource(Resource resource, ResourceFields fields, ImportProblems findings) {
+    JavaExpression<KafkaCluster> describe() {
         Field spec = resource.object().at("spec");
         spec.at("image")
                 .became(
@@ -41,16 +41,16 @@ record KafkaclusterResource(Resource resource, ResourceFields fields, Findings f
         boolean metrics = spec.keep("jmxSidecar").text().equals("true");
         Field servers = spec.at("zookeeperConnect")
                 .became(Outcome.OURS, "the new cluster uses the same ZooKeeper, below a chroot of its own");
-        Expression<KafkaCluster> named = ResourceFields.named(resource);
+        JavaExpression<KafkaCluster> named = ResourceFields.named(resource);
         // Without a chroot, its brokers would join the old cluster, whose ids they have.
         String connect = servers.given().orElse("zookeeper:2181").replaceFirst("/.*", "") + "/"
                 + named.value().name();
-        Expression<MirrorMaker> mirror = NewCluster.forOldBrokers(Expression.of(
+        JavaExpression<MirrorMaker> mirror = NewCluster.forOldBrokers(JavaExpression.of(
                 MirrorMaker::from, resource.name() + "." + resource.objects().namespace() + ".svc:9092"));
-        Expression<KafkaCluster> cluster = named.call(KafkaCluster::version, KafkaVersion.V3_9_1)
+        JavaExpression<KafkaCluster> cluster = named.call(KafkaCluster::version, KafkaVersion.V3_9_1)
                 .with(KafkaCluster::coordination, ZooKeeperOptions.external(connect))
                 .with(KafkaCluster::brokers, brokers(spec));
-        cluster = metrics ? cluster.with(KafkaCluster::metrics, Expression.of(Metrics::javaAgent)) : cluster;
+        cluster = metrics ? cluster.with(KafkaCluster::metrics, JavaExpression.of(Metrics::javaAgent)) : cluster;
         return NewCluster.withMirror(cluster, Optional.of(mirror), findings)
                 .withAll(
                         KafkaCluster::topics,
@@ -61,12 +61,12 @@ record KafkaclusterResource(Resource resource, ResourceFields fields, Findings f
                         Topic[]::new);
     }
 
-    private Expression<Brokers> brokers(Field spec) {
-        Expression<Brokers> counted = fields.brokers(spec.at("brokerCount"), "brokers");
+    private JavaExpression<Brokers> brokers(Field spec) {
+        JavaExpression<Brokers> counted = fields.brokers(spec.at("brokerCount"), "brokers");
         Resources ours = counted.value().pods().resources();
-        Expression<Brokers> brokers = counted.with(
+        JavaExpression<Brokers> brokers = counted.with(
                 Brokers::resources,
-                Expression.of(
+                JavaExpression.of(
                         Resources::of,
                         fields.choices()
                                 .take(spec.at("resources", "cpu"), "brokers.resources.cpu", Cpu::of)
@@ -80,23 +80,23 @@ record KafkaclusterResource(Resource resource, ResourceFields fields, Findings f
                         "brokers.placement",
                         text -> Duration.ofSeconds(Integer.parseInt(text)));
         if (stays.isPresent()) {
-            Expression<Placement> placement = PlacementOptions.standardPlacement();
+            JavaExpression<Placement> placement = PlacementOptions.standardPlacement();
             for (String taint : List.of("node.kubernetes.io/not-ready", "node.kubernetes.io/unreachable")) {
                 placement = placement.with(
                         Placement::tolerate,
-                        PlacementOptions.evictAfter(Expression.of(Toleration::exists, taint), stays.get()));
+                        PlacementOptions.evictAfter(JavaExpression.of(Toleration::exists, taint), stays.get()));
             }
             brokers = brokers.with(Brokers::placement, placement);
         }
         return SettingOptions.write(settings(spec), brokers.with(Brokers::storage, storage(spec)));
     }
 
-    private Expression<? extends Storage> storage(Field spec) {
+    private JavaExpression<? extends Storage> storage(Field spec) {
         Optional<Size> disk = fields.choices().take(spec.at("resources", "diskSpace"), "brokers.storage", Size::of);
         Optional<String> storageClass = spec.keep("storageClass").given();
         return storageClass.equals(Optional.of("emptyDir"))
-                ? Expression.of(Storage::emptyDir).callIfPresent(EmptyDir::sizeLimit, disk)
-                : Expression.of(Storage::claim, disk.orElse(Size.gibibytes(10)))
+                ? JavaExpression.of(Storage::emptyDir).callIfPresent(EmptyDir::sizeLimit, disk)
+                : JavaExpression.of(Storage::claim, disk.orElse(Size.gibibytes(10)))
                         .callIfPresent(Claim::storageClass, storageClass);
     }
 

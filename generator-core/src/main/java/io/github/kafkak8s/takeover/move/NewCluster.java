@@ -8,11 +8,11 @@ import io.github.kafkak8s.model.listener.Certificates;
 import io.github.kafkak8s.model.listener.Listener;
 import io.github.kafkak8s.model.listener.Security;
 import io.github.kafkak8s.model.pod.Image;
-import io.github.kafkak8s.takeover.description.Findings;
+import io.github.kafkak8s.takeover.description.ImportProblems;
 import io.github.kafkak8s.takeover.description.OldListener;
 import io.github.kafkak8s.takeover.description.PasswordOptions;
 import io.github.kafkak8s.takeover.input.Outcome;
-import io.github.kafkak8s.takeover.java.Expression;
+import io.github.kafkak8s.takeover.java.JavaExpression;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -30,15 +30,15 @@ final class NewCluster {
 
     private NewCluster() {}
 
-    static Expression<KafkaCluster> named(String old, String namespace) {
-        return Expression.of(KafkaCluster::named, old + "-new").call(KafkaCluster::namespace, namespace);
+    static JavaExpression<KafkaCluster> named(String old, String namespace) {
+        return JavaExpression.of(KafkaCluster::named, old + "-new").call(KafkaCluster::namespace, namespace);
     }
 
     /** Gives it controllers of its own, unless its brokers make a good quorum. */
-    static Expression<KafkaCluster> withQuorum(Expression<KafkaCluster> cluster, int brokers) {
+    static JavaExpression<KafkaCluster> withQuorum(JavaExpression<KafkaCluster> cluster, int brokers) {
         return brokers == 1 || brokers == CONTROLLERS
                 ? cluster
-                : cluster.with(KafkaCluster::coordination, Expression.of(KRaft::dedicated, CONTROLLERS));
+                : cluster.with(KafkaCluster::coordination, JavaExpression.of(KRaft::dedicated, CONTROLLERS));
     }
 
     /**
@@ -47,13 +47,13 @@ final class NewCluster {
      * @param acls whether ACLs restrict the old cluster's clients
      * @param users adds the PLAIN users of an old listener
      */
-    static Expression<KafkaCluster> withListeners(
-            Expression<KafkaCluster> cluster,
+    static JavaExpression<KafkaCluster> withListeners(
+            JavaExpression<KafkaCluster> cluster,
             List<OldListener> listeners,
             boolean acls,
-            Findings findings,
-            BiFunction<Expression<Listener>, OldListener, Expression<Listener>> users) {
-        List<Expression<Listener>> clients = new ArrayList<>();
+            ImportProblems findings,
+            BiFunction<JavaExpression<Listener>, OldListener, JavaExpression<Listener>> users) {
+        List<JavaExpression<Listener>> clients = new ArrayList<>();
         for (OldListener old : listeners) {
             // Clients get a new address anyway, and the ports after 9092 are those of brokers and controllers.
             int port = clients.isEmpty() ? 9092 : 9100 + clients.size();
@@ -65,15 +65,15 @@ final class NewCluster {
                         "the listener " + old.name() + " " + reason.get() + OWN_LISTENER);
                 continue;
             }
-            Expression<Listener> listener = old.hasPasswords()
+            JavaExpression<Listener> listener = old.hasPasswords()
                     ? users.apply(PasswordOptions.scram(old, port), old)
                     : old.asksForCertificate()
-                            ? Expression.of(Listener::mutualTls, old.describedName(), port)
-                            : Expression.of(Listener::plaintext, old.describedName(), port);
+                            ? JavaExpression.of(Listener::mutualTls, old.describedName(), port)
+                            : JavaExpression.of(Listener::plaintext, old.describedName(), port);
             old.field().otherwise(Outcome.OURS, "the new cluster has a listener for the same clients");
             clients.add(old.field().at("networkPolicyPeers").isPresent() ? listener : listener.call(Listener::anyPeer));
         }
-        Expression<KafkaCluster> secured =
+        JavaExpression<KafkaCluster> secured =
                 listeners.stream().noneMatch(old -> old.hasLogin() || old.tls()) || onlyPlaintext(clients)
                         ? cluster
                         : cluster.because(
@@ -84,13 +84,13 @@ final class NewCluster {
                                         Security.none(),
                                         security -> security.with(
                                                         Security::certificates,
-                                                        Expression.of(Certificates::issuedBy, "kafka-ca"))
+                                                        JavaExpression.of(Certificates::issuedBy, "kafka-ca"))
                                                 .call(Security::acls, acls));
         return secured.withAll(KafkaCluster::listeners, clients, Listener[]::new);
     }
 
     /** False for none: a cluster whose old listeners all had TLS or logins must not get the default listener without them. */
-    private static boolean onlyPlaintext(List<Expression<Listener>> clients) {
+    private static boolean onlyPlaintext(List<JavaExpression<Listener>> clients) {
         return !clients.isEmpty()
                 && clients.stream().noneMatch(listener -> listener.value().isEncrypted());
     }
@@ -122,10 +122,10 @@ final class NewCluster {
      *
      * @param authority the Secret with the CA of the old cluster
      */
-    static Expression<MirrorMaker> mirror(OldListener old, String authority) {
-        Expression<MirrorMaker> mirror = Expression.of(MirrorMaker::from, old.address());
+    static JavaExpression<MirrorMaker> mirror(OldListener old, String authority) {
+        JavaExpression<MirrorMaker> mirror = JavaExpression.of(MirrorMaker::from, old.address());
         mirror = old.tls()
-                ? mirror.call((Expression.Method2<MirrorMaker, String, MirrorMaker>) MirrorMaker::tls, authority)
+                ? mirror.call((JavaExpression.Method2<MirrorMaker, String, MirrorMaker>) MirrorMaker::tls, authority)
                 : mirror;
         // PLAIN comes first: where it is on, it has users, whereas charts turn on SCRAM without any.
         Optional<MirrorMaker.Mechanism> mechanism = Stream.of(MirrorMaker.Mechanism.values())
@@ -138,13 +138,15 @@ final class NewCluster {
     }
 
     /** Kafka 4 cannot read from brokers before 2.1. */
-    static Expression<MirrorMaker> forOldBrokers(Expression<MirrorMaker> mirror) {
+    static JavaExpression<MirrorMaker> forOldBrokers(JavaExpression<MirrorMaker> mirror) {
         return mirror.with(
-                MirrorMaker::image, Expression.of(Image::kafka, "docker.io/apache/kafka:" + KafkaVersion.V3_9_1));
+                MirrorMaker::image, JavaExpression.of(Image::kafka, "docker.io/apache/kafka:" + KafkaVersion.V3_9_1));
     }
 
-    static Expression<KafkaCluster> withMirror(
-            Expression<KafkaCluster> cluster, Optional<Expression<MirrorMaker>> mirror, Findings findings) {
+    static JavaExpression<KafkaCluster> withMirror(
+            JavaExpression<KafkaCluster> cluster,
+            Optional<JavaExpression<MirrorMaker>> mirror,
+            ImportProblems findings) {
         if (mirror.isEmpty()) {
             findings.error(
                     "MirrorMaker needs a listener of the old cluster without a login, or with PLAIN, SCRAM or client certificates."

@@ -7,7 +7,7 @@ import io.github.kafkak8s.takeover.description.Choices;
 import io.github.kafkak8s.takeover.description.SettingOptions;
 import io.github.kafkak8s.takeover.input.Field;
 import io.github.kafkak8s.takeover.input.Outcome;
-import io.github.kafkak8s.takeover.java.Expression;
+import io.github.kafkak8s.takeover.java.JavaExpression;
 import io.github.kafkak8s.takeover.running.Installations.Resource;
 import java.util.Map;
 import java.util.Optional;
@@ -16,7 +16,7 @@ import java.util.TreeMap;
 
 /** What the custom resources of all operators say in the same way. */
 record ResourceFields(Choices choices) {
-    static Expression<KafkaCluster> named(Resource resource) {
+    static JavaExpression<KafkaCluster> named(Resource resource) {
         resource.object().keep("apiVersion");
         resource.object().keep("metadata", "namespace");
         resource.object().at("metadata", "name").became(Outcome.OURS, "the new cluster needs a name of its own");
@@ -28,14 +28,15 @@ record ResourceFields(Choices choices) {
                 .ifPresent(value -> settings.put(key, value));
     }
 
-    Expression<Brokers> brokers(Field count, String path) {
-        return Expression.of(
+    JavaExpression<Brokers> brokers(Field count, String path) {
+        return JavaExpression.of(
                 Brokers::of,
                 choices.take(count, path + ".count", Integer::valueOf).orElse(3));
     }
 
-    static Expression<Topic> topic(Field field, Field name, Field replicas) {
-        Expression<Topic> topic = Expression.of(Topic::named, name.keep().text())
+    static JavaExpression<Topic> topic(Field field, Field name, Field replicas) {
+        JavaExpression<Topic> topic = JavaExpression.of(
+                        Topic::named, name.keep().text())
                 .callIfPresent(Topic::partitions, number(field.at("partitions")))
                 .callIfPresent(Topic::replicationFactor, number(replicas));
         SortedMap<String, String> config = new TreeMap<>();

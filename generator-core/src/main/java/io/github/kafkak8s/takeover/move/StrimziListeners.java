@@ -2,22 +2,22 @@ package io.github.kafkak8s.takeover.move;
 
 import io.github.kafkak8s.model.KafkaCluster;
 import io.github.kafkak8s.model.companion.MirrorMaker;
-import io.github.kafkak8s.takeover.description.Findings;
+import io.github.kafkak8s.takeover.description.ImportProblems;
 import io.github.kafkak8s.takeover.description.OldListener;
 import io.github.kafkak8s.takeover.input.Field;
 import io.github.kafkak8s.takeover.input.Outcome;
-import io.github.kafkak8s.takeover.java.Expression;
+import io.github.kafkak8s.takeover.java.JavaExpression;
 import io.github.kafkak8s.takeover.running.Installations.Resource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
 /** The listeners of a {@code Kafka} of Strimzi: those of the new cluster, and the one that MirrorMaker reads from. */
-record StrimziListeners(Resource resource, Findings findings) {
+record StrimziListeners(Resource resource, ImportProblems findings) {
     /** Until Strimzi 0.21, listeners were keys with fixed ports. */
     private static final Map<String, Integer> OLD_PORTS = Map.of("plain", 9092, "tls", 9093, "external", 9094);
 
-    Expression<KafkaCluster> addTo(Expression<KafkaCluster> cluster) {
+    JavaExpression<KafkaCluster> addTo(JavaExpression<KafkaCluster> cluster) {
         Field kafka = resource.object().at("spec", "kafka");
         List<OldListener> listeners = new ArrayList<>();
         kafka.entries("listeners")
@@ -73,8 +73,8 @@ record StrimziListeners(Resource resource, Findings findings) {
     }
 
     /** The Secrets and their keys are those that Strimzi writes for the cluster, and for a KafkaUser. */
-    private Expression<MirrorMaker> mirror(OldListener old) {
-        Expression<MirrorMaker> mirror = NewCluster.mirror(old, resource.name() + "-cluster-ca-cert");
+    private JavaExpression<MirrorMaker> mirror(OldListener old) {
+        JavaExpression<MirrorMaker> mirror = NewCluster.mirror(old, resource.name() + "-cluster-ca-cert");
         return old.asksForCertificate()
                 ? mirror.call(MirrorMaker::clientCertificate, NewCluster.MIRROR_USER, "user.crt", "user.key")
                 : mirror;

@@ -10,7 +10,7 @@ import io.github.kafkak8s.model.storage.Claim;
 import io.github.kafkak8s.model.storage.Storage;
 import io.github.kafkak8s.model.storage.Volume;
 import io.github.kafkak8s.model.unit.Size;
-import io.github.kafkak8s.takeover.description.Findings;
+import io.github.kafkak8s.takeover.description.ImportProblems;
 import io.github.kafkak8s.takeover.description.PlacementOptions;
 import io.github.kafkak8s.takeover.description.ResourceOptions;
 import io.github.kafkak8s.takeover.description.SettingOptions;
@@ -19,7 +19,7 @@ import io.github.kafkak8s.takeover.description.Versions;
 import io.github.kafkak8s.takeover.input.Field;
 import io.github.kafkak8s.takeover.input.ImportException;
 import io.github.kafkak8s.takeover.input.Outcome;
-import io.github.kafkak8s.takeover.java.Expression;
+import io.github.kafkak8s.takeover.java.JavaExpression;
 import io.github.kafkak8s.takeover.running.Installations;
 import io.github.kafkak8s.takeover.running.Installations.Resource;
 import java.util.List;
@@ -29,15 +29,15 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** A {@code Kafka} of Strimzi, with its pools and topics. */
-record StrimziResources(Resource resource, ResourceFields fields, Findings findings) {
-    Expression<KafkaCluster> describe() {
+record StrimziResources(Resource resource, ResourceFields fields, ImportProblems findings) {
+    JavaExpression<KafkaCluster> describe() {
         List<Field> pools = pools();
         List<Field> ofBrokers =
                 pools.stream().filter(pool -> !isOfControllers(pool)).toList();
         // Before there were pools, the cluster had their fields.
-        Expression<Brokers> first =
+        JavaExpression<Brokers> first =
                 brokers(ofBrokers.isEmpty() ? kafka() : ofBrokers.get(0).at("spec"), "brokers", 0);
-        Expression<KafkaCluster> cluster =
+        JavaExpression<KafkaCluster> cluster =
                 ResourceFields.named(resource).call(KafkaCluster::version, Versions.of(kafka().at("version")));
         int firstController = 100 * Math.max(1, ofBrokers.size());
         if (pools.size() > ofBrokers.size()) {
@@ -46,7 +46,7 @@ record StrimziResources(Resource resource, ResourceFields fields, Findings findi
             // Pools of brokers cannot share a quorum here.
             pools.forEach(pool ->
                     pool.at("spec", "roles").became(Outcome.OURS, "the new cluster has three controllers of its own"));
-            cluster = cluster.with(KafkaCluster::coordination, Expression.of(KRaft::dedicated, 3));
+            cluster = cluster.with(KafkaCluster::coordination, JavaExpression.of(KRaft::dedicated, 3));
         } else {
             cluster = NewCluster.withQuorum(cluster, first.value().count());
         }
@@ -61,7 +61,7 @@ record StrimziResources(Resource resource, ResourceFields fields, Findings findi
         for (int i = 1; i < ofBrokers.size(); i++) {
             Field pool = ofBrokers.get(i);
             String own = pool.keep("metadata", "name").text();
-            Expression<Brokers> brokers = brokers(pool.at("spec"), "brokerPools[" + own + "]", 100 * i);
+            JavaExpression<Brokers> brokers = brokers(pool.at("spec"), "brokerPools[" + own + "]", 100 * i);
             cluster = cluster.with(KafkaCluster::brokerPool, own, brokers);
         }
         // Each way has a price that only its user can weigh: a newer Kubernetes, or an image with a ClusterRole.
@@ -113,7 +113,7 @@ record StrimziResources(Resource resource, ResourceFields fields, Findings findi
     }
 
     /** One pool for each zone makes one quorum here. */
-    private Expression<KRaft.Dedicated> controllers(List<Field> pools, int firstNodeId) {
+    private JavaExpression<KRaft.Dedicated> controllers(List<Field> pools, int firstNodeId) {
         int all = pools.stream()
                 .filter(pool -> pool.items("spec", "roles").stream()
                         .anyMatch(role -> role.text().equals("controller")))
@@ -125,21 +125,21 @@ record StrimziResources(Resource resource, ResourceFields fields, Findings findi
                 .findFirst()
                 .orElseThrow()
                 .at("spec");
-        Expression<KRaft.Dedicated> controllers = Expression.of(KRaft::dedicated, all % 2 == 0 ? all + 1 : all);
+        JavaExpression<KRaft.Dedicated> controllers = JavaExpression.of(KRaft::dedicated, all % 2 == 0 ? all + 1 : all);
         return pods(controllers, pool, "coordination")
                 .call(KRaft.Dedicated::firstNodeId, firstNodeId)
                 .with(KRaft.Dedicated::storage, storage(pool.at("storage"), "coordination.storage"));
     }
 
-    private Expression<Brokers> brokers(Field pool, String path, int firstNodeId) {
+    private JavaExpression<Brokers> brokers(Field pool, String path, int firstNodeId) {
         return pods(fields.brokers(pool.at("replicas"), path), pool, path)
                 .call(Brokers::firstNodeId, firstNodeId)
                 .with(Brokers::storage, storage(pool.at("storage"), path + ".storage"));
     }
 
-    private <G extends PodGroup<G>> Expression<G> pods(Expression<G> group, Field pool, String path) {
+    private <G extends PodGroup<G>> JavaExpression<G> pods(JavaExpression<G> group, Field pool, String path) {
         Field heap = ofPool(pool, "jvmOptions").at("-Xmx");
-        Expression<G> sized = new ResourceOptions(ofPool(pool, "resources"), path, fields.choices())
+        JavaExpression<G> sized = new ResourceOptions(ofPool(pool, "resources"), path, fields.choices())
                 .of(group, heap, "-Xmx" + heap.text());
         return new PlacementOptions(ofPool(pool, "template").at("pod"), path, fields.choices()).of(sized);
     }
@@ -158,7 +158,7 @@ record StrimziResources(Resource resource, ResourceFields fields, Findings findi
         return !isInternal;
     }
 
-    private static Expression<Topic> topic(Field topic) {
+    private static JavaExpression<Topic> topic(Field topic) {
         Field name = topic.at("spec", "topicName");
         return ResourceFields.topic(
                 topic.at("spec"), name.isPresent() ? name : topic.at("metadata", "name"), topic.at("spec", "replicas"));
@@ -186,22 +186,22 @@ record StrimziResources(Resource resource, ResourceFields fields, Findings findi
         return settings;
     }
 
-    private Expression<? extends Storage> storage(Field storage, String path) {
+    private JavaExpression<? extends Storage> storage(Field storage, String path) {
         storage.keep("type");
         List<Field> volumes = storage.items("volumes");
         return volumes.isEmpty()
                 ? volume(storage, path)
                 : StorageOptions.all(volumes.stream()
-                        .<Expression<? extends Volume>>map(volume -> volume(volume, path))
+                        .<JavaExpression<? extends Volume>>map(volume -> volume(volume, path))
                         .toList());
     }
 
-    private Expression<? extends Volume> volume(Field volume, String path) {
+    private JavaExpression<? extends Volume> volume(Field volume, String path) {
         volume.at("id").became(Outcome.OURS, "volumes are numbered in order");
         volume.at("deleteClaim").became(Outcome.OURS, "claims are always kept");
         volume.at("kraftMetadata").became(Outcome.OURS, "the metadata log is on the first volume");
         if (volume.keep("type").text().equals("ephemeral")) {
-            return Expression.of(Storage::emptyDir);
+            return JavaExpression.of(Storage::emptyDir);
         }
         Field size = volume.at("size");
         Optional<Size> said = fields.choices().take(size, path, Size::of);
@@ -209,7 +209,7 @@ record StrimziResources(Resource resource, ResourceFields fields, Findings findi
                 .reason(size)
                 .ifPresent(reason -> findings.add(
                         "storage:" + resource.name(), size, reason + ". The new volumes would have only 10Gi."));
-        return Expression.of(Storage::claim, said.orElse(Size.gibibytes(10)))
+        return JavaExpression.of(Storage::claim, said.orElse(Size.gibibytes(10)))
                 .callIfPresent(Claim::storageClass, volume.keep("class").given());
     }
 }

@@ -3,7 +3,7 @@ package io.github.kafkak8s.takeover.page;
 import io.github.kafkak8s.takeover.input.Shell;
 
 /** Our chart is the next revision of the release that was there. */
-record HelmRelease(Installation installation) implements Delivery {
+record HelmRelease(Installation installation) implements Rollout {
     /** By default, Helm deletes all but ten revisions, and after some tries the one to go back to. */
     private static final String KEEP_HISTORY = " --history-max 0";
 

@@ -20,14 +20,14 @@ public final class TakeoverPage {
     private final List<KafkaSet> sets;
     private final String namespace;
     private final PodCommands pods;
-    private final Delivery delivery;
+    private final Rollout delivery;
 
     private TakeoverPage(Installation installation) {
         this.installation = installation;
         this.sets = installation.sets();
         this.namespace = installation.namespace();
         this.pods = new PodCommands(installation, namespace);
-        this.delivery = Delivery.of(installation);
+        this.delivery = Rollout.of(installation);
     }
 
     /**

@@ -1,6 +1,6 @@
 package io.github.kafkak8s.takeover.running;
 
-import io.github.kafkak8s.check.keys.BrokerKeys;
+import io.github.kafkak8s.check.settings.BrokerKeys;
 import io.github.kafkak8s.model.KafkaVersion;
 import io.github.kafkak8s.takeover.input.Field;
 import io.github.kafkak8s.takeover.input.Outcome;

@@ -3,8 +3,8 @@ package io.github.kafkak8s.model.broker;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.github.kafkak8s.check.keys.BrokerKey;
-import io.github.kafkak8s.check.keys.BrokerKeys;
+import io.github.kafkak8s.check.settings.BrokerKey;
+import io.github.kafkak8s.check.settings.BrokerKeys;
 import io.github.kafkak8s.golden.Samples;
 import io.github.kafkak8s.model.KafkaVersion;
 import io.github.kafkak8s.model.unit.Size;

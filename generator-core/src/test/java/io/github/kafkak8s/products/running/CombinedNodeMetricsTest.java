@@ -2,9 +2,9 @@ package io.github.kafkak8s.products.running;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.kafkak8s.config.ConfigFiles;
 import io.github.kafkak8s.config.monitoring.Alerts;
 import io.github.kafkak8s.config.monitoring.Dashboard;
+import io.github.kafkak8s.containers.ConfigFiles;
 import io.github.kafkak8s.layout.Layout;
 import io.github.kafkak8s.model.Brokers;
 import io.github.kafkak8s.model.KafkaCluster;

@@ -2,7 +2,7 @@ package io.github.kafkak8s.products.running;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.kafkak8s.check.keys.PluginRules;
+import io.github.kafkak8s.check.settings.PluginRules;
 import io.github.kafkak8s.config.ControllerConfig;
 import io.github.kafkak8s.layout.RenderedKeys;
 import io.github.kafkak8s.model.Brokers;

@@ -1,7 +1,7 @@
 package io.github.kafkak8s.products.running;
 
 import io.github.kafkak8s.config.ProgramJar;
-import io.github.kafkak8s.config.companion.CompanionPods;
+import io.github.kafkak8s.containers.CompanionPods;
 import io.github.kafkak8s.layout.Layout;
 import io.github.kafkak8s.model.KafkaCluster;
 import java.io.IOException;

@@ -3,7 +3,7 @@ package io.github.kafkak8s.products.running;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.github.kafkak8s.provisioner.Problem;
+import io.github.kafkak8s.provisioner.ProvisioningException;
 import io.github.kafkak8s.provisioner.certificates.Renewal;
 import io.github.kafkak8s.provisioner.secrets.Secrets;
 import java.io.ByteArrayInputStream;
@@ -100,7 +100,7 @@ class RenewalTest {
         secrets.create(CA);
 
         assertThatThrownBy(() -> run("localhost", 200))
-                .isInstanceOf(Problem.class)
+                .isInstanceOf(ProvisioningException.class)
                 .hasMessageStartingWith(
                         "Secret shop-generated-ca does not contain the CA that signed the certificate in shop-generated-tls. Restore it");
         assertThat(secrets.read(CA)).isEmpty();

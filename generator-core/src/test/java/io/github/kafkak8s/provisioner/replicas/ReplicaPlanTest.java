@@ -3,7 +3,7 @@ package io.github.kafkak8s.provisioner.replicas;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.github.kafkak8s.provisioner.Problem;
+import io.github.kafkak8s.provisioner.ProvisioningException;
 import io.github.kafkak8s.provisioner.replicas.ReplicaPlan.Partition;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -91,7 +91,7 @@ class ReplicaPlanTest {
         List<Partition> partitions = List.of(new Partition("orders", 0, List.of(0, 1, 2)));
 
         assertThatThrownBy(() -> ReplicaPlan.of(brokers(2, 0), Set.of(2), partitions, ALL))
-                .isInstanceOf(Problem.class)
+                .isInstanceOf(ProvisioningException.class)
                 .hasMessage(
                         "partition orders-0 has 3 replicas, and 2 brokers stay: keep more brokers, or describe the topic with a lower replicationFactor. For Kafka's internal topics, use kafka-reassign-partitions.sh");
     }

@@ -37,7 +37,7 @@ public final class JibRegistry implements Registry {
     private static final int TIMEOUT_MILLIS = 20_000;
 
     private final RegistryAccess access;
-    private final Optional<Login> login;
+    private final Optional<RegistryLogin> login;
 
     /** @throws LibraryException if the registry cannot be reached, or a file with logins cannot be read */
     public JibRegistry(RegistryAccess access) throws LibraryException {
@@ -71,14 +71,14 @@ public final class JibRegistry implements Registry {
     }
 
     /** The login of {@code docker.io} is stored for {@code https://index.docker.io/v1/}, which Jib knows. */
-    static Optional<Login> storedLogin(RegistryAccess access) throws LibraryException {
+    static Optional<RegistryLogin> storedLogin(RegistryAccess access) throws LibraryException {
         for (Path file : access.loginFiles()) {
             try {
                 Optional<Credential> stored = DockerConfigCredentialRetriever.create(access.registry(), file)
                         .retrieve(event -> {});
                 if (stored.isPresent()) {
-                    return stored.map(
-                            found -> new Login(found.getUsername(), found.getPassword(), "the credentials in " + file));
+                    return stored.map(found ->
+                            new RegistryLogin(found.getUsername(), found.getPassword(), "the credentials in " + file));
                 }
             } catch (IOException | IllegalArgumentException e) {
                 // Not the cause: it may quote the file.
@@ -184,7 +184,7 @@ public final class JibRegistry implements Registry {
     }
 
     private String visitor() {
-        return login.map(Login::toString).orElse("anonymous users");
+        return login.map(RegistryLogin::toString).orElse("anonymous users");
     }
 
     private static Optional<ResponseException> response(Throwable e) {

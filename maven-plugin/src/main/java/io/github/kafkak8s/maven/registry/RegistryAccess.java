@@ -12,7 +12,7 @@ import java.util.Optional;
  * @param login the login, if one is given
  * @param loginFiles where to look for one otherwise, in the format of Docker's {@code config.json}; any may be missing
  */
-public record RegistryAccess(String registry, boolean insecure, Optional<Login> login, List<Path> loginFiles) {
+public record RegistryAccess(String registry, boolean insecure, Optional<RegistryLogin> login, List<Path> loginFiles) {
 
     /** Where requests go. Docker Hub's registry has another host than its name says, which Helm and Docker know, too. */
     public String host() {

@@ -179,7 +179,8 @@ class JibRegistryTest {
         return ChartPush.all(registry(registries.open(), Optional.empty()), List.of(charts));
     }
 
-    private static Registry registry(String host, Optional<Login> login, Path... files) throws LibraryException {
+    private static Registry registry(String host, Optional<RegistryLogin> login, Path... files)
+            throws LibraryException {
         return new JibRegistry(new RegistryAccess(host, host.equals(registries.open()), login, List.of(files)));
     }
 
@@ -191,8 +192,8 @@ class JibRegistryTest {
                 "{\"auths\": {\"%s\": {\"auth\": \"%s\", \"identitytoken\": %s}}}".formatted(host, auth, token));
     }
 
-    private static Login login(String user, String password) {
-        return new Login(user, password, "the test's login");
+    private static RegistryLogin login(String user, String password) {
+        return new RegistryLogin(user, password, "the test's login");
     }
 
     private ChartPush push(String name, String version, String content) throws IOException {

@@ -34,6 +34,6 @@ class RegistryAccessTest {
                 "{\"auths\": {\"https://index.docker.io/v1/\": {\"auth\": \"YW5uOnNlY3JldA==\"}}}");
 
         assertThat(JibRegistry.storedLogin(new RegistryAccess("docker.io", false, Optional.empty(), List.of(file))))
-                .contains(new Login("ann", "secret", "the credentials in " + file));
+                .contains(new RegistryLogin("ann", "secret", "the credentials in " + file));
     }
 }

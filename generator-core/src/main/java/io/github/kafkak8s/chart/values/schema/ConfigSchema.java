@@ -1,10 +1,10 @@
 package io.github.kafkak8s.chart.values.schema;
 
-import io.github.kafkak8s.check.keys.BrokerKey;
-import io.github.kafkak8s.check.keys.BrokerKeys;
-import io.github.kafkak8s.check.keys.Secrets;
-import io.github.kafkak8s.check.keys.SecurityKeys;
-import io.github.kafkak8s.check.keys.SettableKeys;
+import io.github.kafkak8s.check.SecretPatterns;
+import io.github.kafkak8s.check.settings.BrokerKey;
+import io.github.kafkak8s.check.settings.BrokerKeys;
+import io.github.kafkak8s.check.settings.SecurityKeys;
+import io.github.kafkak8s.check.settings.SettableKeys;
 import io.github.kafkak8s.config.EffectiveConfig;
 import io.github.kafkak8s.config.ServerProperties;
 import io.github.kafkak8s.layout.Layout;
@@ -51,7 +51,7 @@ public final class ConfigSchema {
         Map<String, Object> prefixed = new LinkedHashMap<>();
         SettableKeys.patterns(layout).forEach(pattern -> prefixed.put(pattern, Schemas.reference("any")));
         prefixed.put("^allow\\.everyone\\.if\\.no\\.acl\\.found$", Schemas.reference("flag"));
-        prefixed.put(Secrets.NAME, Schemas.reference("secret"));
+        prefixed.put(SecretPatterns.NAME, Schemas.reference("secret"));
         prefixed.put(
                 "^rlmm\\.config\\.remote\\.log\\.metadata\\.topic\\.num\\.partitions$",
                 Schemas.never(

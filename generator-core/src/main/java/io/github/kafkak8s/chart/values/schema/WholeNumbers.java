@@ -1,6 +1,6 @@
 package io.github.kafkak8s.chart.values.schema;
 
-import io.github.kafkak8s.check.keys.BrokerKey.Range;
+import io.github.kafkak8s.check.settings.BrokerKey.Range;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.ArrayList;

@@ -3,9 +3,9 @@ package io.github.kafkak8s.chart.values.schema;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.kafkak8s.chart.values.trees.Trees;
-import io.github.kafkak8s.check.keys.BrokerKey;
-import io.github.kafkak8s.check.keys.BrokerKeys;
-import io.github.kafkak8s.check.keys.SettableKeys;
+import io.github.kafkak8s.check.settings.BrokerKey;
+import io.github.kafkak8s.check.settings.BrokerKeys;
+import io.github.kafkak8s.check.settings.SettableKeys;
 import io.github.kafkak8s.config.EffectiveConfig;
 import io.github.kafkak8s.layout.Layout;
 import io.github.kafkak8s.model.KafkaCluster;

@@ -1,0 +1,161 @@
+package io.github.kafkak8s.pages;
+
+import io.github.kafkak8s.config.ProgramJar;
+import io.github.kafkak8s.config.ServerProperties;
+import io.github.kafkak8s.config.provisioning.ApplicationFiles;
+import io.github.kafkak8s.config.provisioning.TopicFiles;
+import io.github.kafkak8s.config.security.AdminConfig;
+import io.github.kafkak8s.containers.ProvisioningPods;
+import io.github.kafkak8s.layout.Labels;
+import io.github.kafkak8s.layout.Layout;
+import io.github.kafkak8s.layout.Login;
+import io.github.kafkak8s.layout.PodSet;
+import io.github.kafkak8s.model.provisioning.Application.Use;
+import io.github.kafkak8s.model.provisioning.Topic;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.stream.Collectors;
+
+/** The part of the review page about topics and applications. */
+final class TopicPage {
+    private static final Map<Use, String> MAY = Map.of(
+            Use.CONSUMES, "read",
+            Use.PRODUCES, "write",
+            Use.DESCRIBES, "describe",
+            Use.OWNS, "full access to",
+            Use.GROUPS, "use the consumer groups",
+            Use.TRANSACTIONAL_IDS, "use the transactional IDs");
+
+    private TopicPage() {}
+
+    /** How new topics are replicated, and how to change what Kafka keeps of it. */
+    static void replication(Page page, Layout layout) {
+        Map<String, String> settings = ServerProperties.replication(layout.cluster());
+        String minimum = settings.get("min.insync.replicas");
+        String topics = "By default, new topics have replication factor " + settings.get("default.replication.factor")
+                + " and `min.insync.replicas` " + minimum + ".";
+        if (!layout.cluster().version().keepsFirstMinInsync()) {
+            page.item(topics);
+            return;
+        }
+        PodSet brokers = layout.brokers();
+        page.item(topics + " "
+                + """
+                Kafka stores `min.insync.replicas` when the cluster first starts, or when you upgrade its features to 4.1 or newer.
+                  If you change the setting later, also run:
+
+                  ```sh
+                  kubectl -n %s exec %s -- %s \\
+                    %s --alter --entity-type brokers --entity-default --add-config min.insync.replicas=%s
+                  ```""".formatted(
+                                layout.cluster().namespace().name(),
+                                brokers.pod(0),
+                                brokers.scripts().path("kafka-configs"),
+                                AdminConfig.server(layout),
+                                minimum));
+    }
+
+    static void section(Page page, Layout layout) {
+        if (layout.cluster().provisioning().topics().isEmpty()
+                && layout.logins().isEmpty()) {
+            return;
+        }
+        page.section("Topics and applications");
+        topics(page, layout);
+        applications(page, layout);
+        String kubectl = "kubectl -n " + layout.cluster().namespace().name() + " ";
+        page.text(
+                        "After each change, a Job updates Kafka to match this section. If a topic has more partitions than described, the Job fails.\n"
+                                + (layout.cluster().provisioning().rebalancing().isPresent()
+                                        ? "A second Job changes replication factors."
+                                        : "Without `rebalancing`, it also fails for a different replication factor.")
+                                + " The Job runs `"
+                                + ProgramJar.PROVISIONER.file()
+                                + "` from the ConfigMap `"
+                                + ProvisioningPods.program(layout) + "` (SHA-256 `" + ProgramJar.PROVISIONER.sha256()
+                                + "`).")
+                .commands(
+                        kubectl + "logs -l " + jobs(layout) + " --tail=-1   # shows what the Job did",
+                        kubectl + "create job compare-$(date +%s) --from=cronjob/"
+                                + layout.cluster().name()
+                                + "-verify   # this Job fails if Kafka differs from the description");
+    }
+
+    /** When to delete finished Jobs: Kubernetes runs a Job of one name once, and the name has a digest of the Job before its decorations. */
+    static void runAgain(Page page, Layout layout) {
+        if (layout.hasJobs()) {
+            page.text("""
+                    Each Job's name contains a hash of its content, so a changed description starts a new Job. You usually do not need to delete old Jobs.
+                    If you rerun the same description, return to an earlier one, or change a Job's decorations, delete the old Jobs before you apply:
+                    """)
+                    .commands("kubectl -n " + layout.cluster().namespace().name() + " delete job --ignore-not-found -l "
+                            + jobs(layout));
+        }
+    }
+
+    private static String jobs(Layout layout) {
+        return "app.kubernetes.io/instance=" + layout.cluster().name() + ",app.kubernetes.io/component="
+                + Labels.TOPICS;
+    }
+
+    private static void topics(Page page, Layout layout) {
+        List<Topic> topics = layout.cluster().provisioning().topics();
+        if (!topics.isEmpty()) {
+            page.table("Topic", "Partitions", "Replication factor", "Settings");
+        }
+        for (Topic topic : topics) {
+            if (topic.isDeleted()) {
+                page.row("`" + topic.name() + "`", "**deleted, with all records** | |");
+            } else {
+                SortedMap<String, String> settings = TopicFiles.config(layout, topic);
+                topic.diskShare()
+                        .ifPresent(percent ->
+                                settings.merge(TopicFiles.SHARED, " (" + percent + " % of each disk)", String::concat));
+                page.row(
+                        "`" + topic.name() + "`",
+                        topic.partitions().map(String::valueOf).orElse("default"),
+                        topic.replicationFactor()
+                                .map(String::valueOf)
+                                .orElse("default (" + TopicFiles.copies(layout, topic) + ")"),
+                        settings.entrySet().stream()
+                                .map(setting -> "`" + setting.getKey() + "` "
+                                        + setting.getValue().replace("|", "\\|"))
+                                .collect(Collectors.joining(", ")));
+            }
+        }
+    }
+
+    private static void applications(Page page, Layout layout) {
+        if (!layout.logins().isEmpty()) {
+            page.table("Application", "User", "Permissions", "Secret");
+        }
+        for (Login login : layout.logins()) {
+            page.row(
+                    login.application().name(),
+                    login.user()
+                            .map(user -> "`" + user.replace("|", "\\|") + "`")
+                            .orElse("none (no authentication)"),
+                    (layout.hasAcls() && login.user().isPresent() ? rights(login) : "full access") + quota(login),
+                    "`" + login.secret() + "`" + (login.hasOwnNamespace() ? " in `" + login.namespace() + "`" : ""));
+        }
+    }
+
+    private static String quota(Login login) {
+        return ApplicationFiles.quota(login).entrySet().stream()
+                .map(limit -> "; `" + limit.getKey() + "` " + limit.getValue())
+                .collect(Collectors.joining());
+    }
+
+    private static String rights(Login login) {
+        List<String> rights = new ArrayList<>();
+        for (Use use : Use.values()) {
+            if (!login.application().uses(use).isEmpty()) {
+                rights.add(MAY.get(use) + " `"
+                        + String.join("`, `", login.application().uses(use)) + "`");
+            }
+        }
+        return String.join("; ", rights);
+    }
+}

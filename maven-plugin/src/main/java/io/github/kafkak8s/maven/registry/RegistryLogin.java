@@ -1,0 +1,14 @@
+package io.github.kafkak8s.maven.registry;
+
+/**
+ * A login for a registry.
+ *
+ * @param source where it is from, for messages
+ */
+public record RegistryLogin(String user, String password, String source) {
+
+    @Override
+    public String toString() {
+        return source;
+    }
+}
