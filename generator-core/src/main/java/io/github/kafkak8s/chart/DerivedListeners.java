@@ -3,7 +3,7 @@ package io.github.kafkak8s.chart;
 import io.github.kafkak8s.chart.discovery.Derived;
 import io.github.kafkak8s.chart.discovery.Derived.Use;
 import io.github.kafkak8s.chart.frame.FrameListeners;
-import io.github.kafkak8s.chart.frame.HelmFacts;
+import io.github.kafkak8s.chart.frame.HelmExpressions;
 import io.github.kafkak8s.chart.template.Type;
 import io.github.kafkak8s.containers.MeshProxy;
 import io.github.kafkak8s.containers.ProvisioningPods;
@@ -27,7 +27,7 @@ final class DerivedListeners {
 
     private DerivedListeners() {}
 
-    static List<Derived<KafkaCluster>> rows(Layout layout, HelmFacts facts, String prefix) {
+    static List<Derived<KafkaCluster>> rows(Layout layout, HelmExpressions helm, String prefix) {
         List<Derived<KafkaCluster>> rows = new ArrayList<>();
         rows.add(new Derived<>(
                 SIDECARS,
@@ -64,7 +64,7 @@ final class DerivedListeners {
                         changed -> Names.inAddress(ports(changed, listener).host()) + ":"));
                 // Where the number of brokers is no value, no range counts them.
                 for (int i = 1;
-                        !facts.isValue("replicaCount")
+                        !helm.isValue("replicaCount")
                                 && i < layout.brokers().group().count();
                         i++) {
                     long ordinal = i;

@@ -1,7 +1,7 @@
 package io.github.kafkak8s.chart;
 
 import io.github.kafkak8s.chart.discovery.Derived;
-import io.github.kafkak8s.chart.frame.HelmFacts;
+import io.github.kafkak8s.chart.frame.HelmExpressions;
 import io.github.kafkak8s.chart.template.Type;
 import io.github.kafkak8s.chart.values.CompanionValues;
 import io.github.kafkak8s.layout.DataVolume;
@@ -14,12 +14,12 @@ import java.util.List;
 final class DerivedMonitoring {
     private DerivedMonitoring() {}
 
-    static List<Derived<KafkaCluster>> rows(Layout layout, HelmFacts facts, String prefix) {
-        List<Derived<KafkaCluster>> rows = new ArrayList<>(facts.isValue("users") ? List.of() : users(layout, facts));
+    static List<Derived<KafkaCluster>> rows(Layout layout, HelmExpressions helm, String prefix) {
+        List<Derived<KafkaCluster>> rows = new ArrayList<>(helm.isValue("users") ? List.of() : users(layout, helm));
         // The alert about disks compares with it.
-        if (facts.isValue("storage.size")) {
+        if (helm.isValue("storage.size")) {
             rows.add(new Derived<>(
-                    "include \"" + prefix + ".bytes\" " + facts.capacity(),
+                    "include \"" + prefix + ".bytes\" " + helm.capacity(),
                     "bytes of a disk",
                     Type.PLAIN,
                     cluster -> DataVolume.leastCapacity(Layout.of(cluster).brokers())
@@ -28,19 +28,19 @@ final class DerivedMonitoring {
         }
         KafkaCluster base = layout.cluster();
         if (!base.brokerPools().isEmpty() && base.monitoring().hasAlerts()) {
-            rows.add(new Derived<>(facts.brokerCount(), "number of brokers", Type.INTEGER, cluster ->
+            rows.add(new Derived<>(helm.brokerCount(), "number of brokers", Type.INTEGER, cluster ->
                     (long) Layout.of(cluster).brokerCount()));
         }
         return rows;
     }
 
     /** The values that start the Job for topics, even without users. */
-    static String topics(HelmFacts facts) {
-        return "$.Values.topics" + (facts.isValue("finalizedVersion") ? " $.Values.finalizedVersion" : "");
+    static String topics(HelmExpressions helm) {
+        return "$.Values.topics" + (helm.isValue("finalizedVersion") ? " $.Values.finalizedVersion" : "");
     }
 
     /** Jobs are there for topics, for users, and for replicas that move. If only companions have users, each can be left out. */
-    private static List<Derived<KafkaCluster>> users(Layout layout, HelmFacts facts) {
+    private static List<Derived<KafkaCluster>> users(Layout layout, HelmExpressions helm) {
         List<String> companions = CompanionValues.withUser(layout);
         List<Derived<KafkaCluster>> rows = new ArrayList<>();
         if (layout.logins().size() > companions.size()) {
@@ -54,15 +54,15 @@ final class DerivedMonitoring {
                     Type.FLAG,
                     cluster -> !Layout.of(cluster).logins().isEmpty()));
         }
-        if (!companions.isEmpty() || facts.isValue("finalizedVersion")) {
+        if (!companions.isEmpty() || helm.isValue("finalizedVersion")) {
             rows.add(new Derived<>(
-                    "or " + topics(facts) + any,
+                    "or " + topics(helm) + any,
                     "topics or users",
                     Type.FLAG,
                     cluster -> Layout.of(cluster).hasTopicsJob()));
         }
         rows.add(new Derived<>(
-                "or " + topics(facts) + any + " $.Values.rebalancing",
+                "or " + topics(helm) + any + " $.Values.rebalancing",
                 "Jobs",
                 Type.FLAG,
                 cluster -> Layout.of(cluster).hasJobs()));

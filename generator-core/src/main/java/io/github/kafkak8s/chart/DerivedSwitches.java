@@ -2,7 +2,7 @@ package io.github.kafkak8s.chart;
 
 import io.github.kafkak8s.chart.discovery.Derived;
 import io.github.kafkak8s.chart.discovery.Derived.Use;
-import io.github.kafkak8s.chart.frame.HelmFacts;
+import io.github.kafkak8s.chart.frame.HelmExpressions;
 import io.github.kafkak8s.chart.template.Type;
 import io.github.kafkak8s.config.ServerProperties;
 import io.github.kafkak8s.layout.Layout;
@@ -32,18 +32,18 @@ final class DerivedSwitches {
         this.prefix = prefix;
     }
 
-    static List<Derived<KafkaCluster>> rows(HelmFacts facts, String prefix) {
+    static List<Derived<KafkaCluster>> rows(HelmExpressions helm, String prefix) {
         DerivedSwitches all = new DerivedSwitches(prefix);
-        if (facts.isValue("controller.enabled")) {
+        if (helm.isValue("controller.enabled")) {
             all.quorum();
         }
-        if (facts.isValue("tls.enabled")) {
+        if (helm.isValue("tls.enabled")) {
             all.certificates();
         }
-        if (facts.isValue("externalAccess.enabled")) {
-            all.external(facts.isValue("tls.enabled"));
+        if (helm.isValue("externalAccess.enabled")) {
+            all.external(helm.isValue("tls.enabled"));
         }
-        if (facts.isValue("externalAccess.brokerHost")) {
+        if (helm.isValue("externalAccess.brokerHost")) {
             all.balancers();
         }
         return all.rows;

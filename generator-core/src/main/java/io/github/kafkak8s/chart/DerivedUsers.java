@@ -2,7 +2,7 @@ package io.github.kafkak8s.chart;
 
 import io.github.kafkak8s.chart.discovery.Derived;
 import io.github.kafkak8s.chart.discovery.Derived.Use;
-import io.github.kafkak8s.chart.frame.HelmFacts;
+import io.github.kafkak8s.chart.frame.HelmExpressions;
 import io.github.kafkak8s.chart.template.Type;
 import io.github.kafkak8s.chart.values.trees.Peers;
 import io.github.kafkak8s.config.provisioning.ApplicationFiles;
@@ -27,11 +27,11 @@ final class DerivedUsers {
         this.prefix = prefix;
     }
 
-    static List<Derived<KafkaCluster>> rows(Layout layout, HelmFacts facts, String prefix) {
+    static List<Derived<KafkaCluster>> rows(Layout layout, HelmExpressions helm, String prefix) {
         DerivedUsers all = new DerivedUsers(prefix);
-        boolean isValue = facts.isValue("users");
+        boolean isValue = helm.isValue("users");
         if (isValue) {
-            all.users(DerivedMonitoring.topics(facts));
+            all.users(DerivedMonitoring.topics(helm));
         }
         for (Listener listener : layout.clientListeners()) {
             List<String> described = Login.namespaces(layout, listener);

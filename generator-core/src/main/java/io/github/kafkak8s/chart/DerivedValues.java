@@ -3,7 +3,7 @@ package io.github.kafkak8s.chart;
 import io.github.kafkak8s.chart.discovery.Derived;
 import io.github.kafkak8s.chart.discovery.Derived.Use;
 import io.github.kafkak8s.chart.discovery.Named;
-import io.github.kafkak8s.chart.frame.HelmFacts;
+import io.github.kafkak8s.chart.frame.HelmExpressions;
 import io.github.kafkak8s.chart.frame.OmittedKeys;
 import io.github.kafkak8s.chart.template.Type;
 import io.github.kafkak8s.chart.values.ChartValues;
@@ -58,7 +58,7 @@ final class DerivedValues {
 
     private final KafkaCluster base;
     private final Layout layout;
-    private final HelmFacts facts;
+    private final HelmExpressions helm;
     private final String prefix;
     private final ChartDocuments documents;
     private final Map<String, String> digests = new ConcurrentHashMap<>();
@@ -68,7 +68,7 @@ final class DerivedValues {
     DerivedValues(KafkaCluster described, String prefix, ChartDocuments documents) {
         this.base = Switched.fully(described);
         this.layout = Layout.of(base);
-        this.facts = new HelmFacts(layout, ChartValues.of(described), "$");
+        this.helm = new HelmExpressions(layout, ChartValues.of(described), "$");
         this.prefix = prefix;
         this.documents = documents;
     }
@@ -100,10 +100,10 @@ final class DerivedValues {
                     cluster -> PropertiesText.escape(TlsConfig.superUsers(Layout.of(cluster))));
         }
         topics();
-        rows.addAll(DerivedMonitoring.rows(layout, facts, prefix));
-        rows.addAll(DerivedListeners.rows(layout, facts, prefix));
-        rows.addAll(DerivedUsers.rows(layout, facts, prefix));
-        rows.addAll(DerivedSwitches.rows(facts, prefix));
+        rows.addAll(DerivedMonitoring.rows(layout, helm, prefix));
+        rows.addAll(DerivedListeners.rows(layout, helm, prefix));
+        rows.addAll(DerivedUsers.rows(layout, helm, prefix));
+        rows.addAll(DerivedSwitches.rows(helm, prefix));
         replication();
         settings(".settings", EffectiveConfig::ofBrokers, ServerProperties.PLACED);
         OmittedKeys.of(base)
@@ -224,11 +224,11 @@ final class DerivedValues {
                 Use.CONTENT,
                 cluster -> TopicFiles.of(Layout.of(cluster))));
         row("brokerServers", "$", Type.TEXT, cluster -> ProvisioningPods.brokers(Layout.of(cluster)));
-        if (facts.isValue("replicaCount")) {
+        if (helm.isValue("replicaCount")) {
             row("brokerIds", "(list $ \"all\")", Type.TEXT, cluster -> RebalancingFile.brokers(Layout.of(cluster)));
             row("brokerIds", "(list $ \"leaving\")", Type.TEXT, cluster -> RebalancingFile.leaving(Layout.of(cluster)));
         }
-        if (facts.isValue("finalizedVersion")) {
+        if (helm.isValue("finalizedVersion")) {
             row(
                     "featureLevels",
                     "$",

@@ -13,7 +13,7 @@ import io.github.kafkak8s.changes.running.RenderedObjects;
 import io.github.kafkak8s.changes.running.RunningCluster;
 import io.github.kafkak8s.chart.frame.ChartFrame;
 import io.github.kafkak8s.chart.frame.FrameUpgrades;
-import io.github.kafkak8s.chart.frame.HelmFacts;
+import io.github.kafkak8s.chart.frame.HelmExpressions;
 import io.github.kafkak8s.chart.values.ChartValues;
 import io.github.kafkak8s.chart.values.trees.Trees;
 import io.github.kafkak8s.layout.Layout;
@@ -362,7 +362,7 @@ class GuardCatalogueTest {
         for (Change change : changes) {
             Layout layout = Layout.of(change.after());
             byGuard.computeIfAbsent(
-                            FrameUpgrades.of(layout, new HelmFacts(layout, List.of(), "$")), guard -> new ArrayList<>())
+                            FrameUpgrades.of(layout, new HelmExpressions(layout, List.of(), "$")), guard -> new ArrayList<>())
                     .add(change);
         }
         Map<String, Set<String>> refused = new TreeMap<>();

@@ -1,7 +1,7 @@
 [% if isSmall and cluster.chartSwitches() %]
 # Values for production. They need at least three nodes. Copy this file, adapt it, and pass it to every helm install and helm upgrade.
 # yaml-language-server: $schema=values.schema.json
-[% if facts.isValue("replicaCount") %]
+[% if helm.isValue("replicaCount") %]
 replicaCount: [= cluster.brokers().count() =]
 [% endif %]
 resources:
@@ -9,20 +9,20 @@ resources:
     cpu: "2"
   limits:
     memory: 8Gi
-[% if facts.isValue("storage.className") %]
+[% if helm.isValue("storage.className") %]
 storage:
   # An upgrade alone cannot change these values. An empty className selects the default StorageClass.
   className: ""
   size: 100Gi
 [% endif %]
 podAntiAffinity: required
-[% if facts.isValue("replicaCount") %]
+[% if helm.isValue("replicaCount") %]
 # Moves replicas to new brokers, and off brokers that you remove.
 rebalancing: 50Mi
 [% endif %]
 config:
   auto.create.topics.enable: false
-[% if facts.isSwitch("controller.enabled") %]
+[% if helm.isSwitch("controller.enabled") %]
 
 # With dedicated controllers, you can add and remove brokers later. You cannot turn them on after the installation.
 controller:
@@ -36,7 +36,7 @@ controller:
     size: 10Gi
   podAntiAffinity: required
 [% endif %]
-[% if facts.isSwitch("tls.enabled") %]
+[% if helm.isSwitch("tls.enabled") %]
 
 # Unless you trust the network, turn on TLS and logins now. A later change needs a short break.
 # tls:
@@ -47,7 +47,7 @@ controller:
 # users:
 #   - {name: shop, produces: [orders]}
 [% endif %]
-[% if facts.isSwitch("metrics.enabled") %]
+[% if helm.isSwitch("metrics.enabled") %]
 
 # The PodMonitor and the alerts need the Prometheus operator.
 # metrics:
@@ -56,7 +56,7 @@ controller:
 #   prometheusRule: {enabled: true}
 #   dashboard: {enabled: true}
 [% endif %]
-[% if facts.isValue("listeners.client.peers") %]
+[% if helm.isValue("listeners.client.peers") %]
 
 # By default, only pods in the release's namespace may connect. To also allow the namespace shop:
 # listeners:

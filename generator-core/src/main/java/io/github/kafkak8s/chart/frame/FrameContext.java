@@ -38,14 +38,14 @@ final class FrameContext {
     private final KafkaCluster cluster;
     private final Layout layout;
     private final List<ChartValue> values;
-    private final HelmFacts facts;
+    private final HelmExpressions helm;
     private final String prefix;
 
     FrameContext(KafkaCluster cluster, List<ChartValue> values) {
         this.cluster = cluster;
         this.layout = Layout.of(cluster);
         this.values = values;
-        this.facts = new HelmFacts(layout, values, "$root");
+        this.helm = new HelmExpressions(layout, values, "$root");
         this.prefix = ChartValues.prefix(cluster);
     }
 
@@ -53,15 +53,15 @@ final class FrameContext {
         Map<String, Object> context = new LinkedHashMap<>();
         context.put("cluster", cluster);
         context.put("layout", layout);
-        context.put("facts", facts);
+        context.put("helm", helm);
         context.put("prefix", prefix);
         context.put("name", cluster.name());
         context.put("namespace", cluster.namespace().name());
         context.put("coordination", coordination());
-        context.put("countIsValue", facts.isValue("replicaCount"));
-        new FrameStorage(layout, values, facts).putTo(context);
+        context.put("countIsValue", helm.isValue("replicaCount"));
+        new FrameStorage(layout, values, helm).putTo(context);
         new FrameSettings(layout).putTo(context);
-        context.put("guard", FrameUpgrades.of(layout, facts));
+        context.put("guard", FrameUpgrades.of(layout, helm));
         context.put("logs", OwnLogRules.forChart(layout));
         names(context);
         pods(context);
@@ -72,7 +72,7 @@ final class FrameContext {
 
     /** What keeps the metadata, after "Kafka 4.3.1". */
     private String coordination() {
-        if (facts.isSwitch("controller.enabled")) {
+        if (helm.isSwitch("controller.enabled")) {
             return "with KRaft";
         }
         if (layout.migration().isPresent()) {
@@ -102,7 +102,7 @@ final class FrameContext {
         boolean isNamed = cluster.networking().bootstrapService().isPresent();
         new FrameListeners(layout, prefix).putTo(context, templated(Names.bootstrapService(cluster), isNamed));
         context.put("bootstrapName", expression(Names.bootstrapService(cluster), isNamed));
-        new FrameTopics(layout, facts).putTo(context, this::expression);
+        new FrameTopics(layout, helm).putTo(context, this::expression);
     }
 
     /** A name that follows from the cluster's, and so from the release's, unless the description gives it. */
@@ -258,11 +258,11 @@ final class FrameContext {
                 "path", path,
                 "component", podSet.component(),
                 "kafka", podSet.isKafka(),
-                "heap", facts.isValue(path + "heap"),
+                "heap", helm.isValue(path + "heap"),
                 "heapPercent", podSet.group().pods().jvm().heapPercent(),
                 "beside", HeapRules.besideHeap(podSet),
                 "inMemory", DataVolume.mebibytesInMemory(podSet),
                 "broker", podSet.kind() == PodSet.Kind.BROKER,
-                "cpuLimit", facts.isValue(path + "resources.limits.cpu"));
+                "cpuLimit", helm.isValue(path + "resources.limits.cpu"));
     }
 }

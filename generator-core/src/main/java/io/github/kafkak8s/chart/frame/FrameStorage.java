@@ -20,12 +20,12 @@ import java.util.stream.Collectors;
 final class FrameStorage {
     private final Layout layout;
     private final List<ChartValue> values;
-    private final HelmFacts facts;
+    private final HelmExpressions helm;
 
-    FrameStorage(Layout layout, List<ChartValue> values, HelmFacts facts) {
+    FrameStorage(Layout layout, List<ChartValue> values, HelmExpressions helm) {
         this.layout = layout;
         this.values = values;
-        this.facts = facts;
+        this.helm = helm;
     }
 
     void putTo(Map<String, Object> context) {
@@ -145,6 +145,6 @@ final class FrameStorage {
     }
 
     private boolean hasValue(PodSet podSet) {
-        return podSet.pool().isEmpty() && facts.isValue(ChartValues.section(podSet.kind()) + "storage.className");
+        return podSet.pool().isEmpty() && helm.isValue(ChartValues.section(podSet.kind()) + "storage.className");
     }
 }

@@ -28,12 +28,12 @@ import java.util.function.BiFunction;
 final class FrameTopics {
     private final KafkaCluster cluster;
     private final Layout layout;
-    private final HelmFacts facts;
+    private final HelmExpressions helm;
 
-    FrameTopics(Layout layout, HelmFacts facts) {
+    FrameTopics(Layout layout, HelmExpressions helm) {
         this.cluster = layout.cluster();
         this.layout = layout;
-        this.facts = facts;
+        this.helm = helm;
     }
 
     /** @param named the expression for a name, which follows from the release's unless the description gives it */
@@ -46,9 +46,9 @@ final class FrameTopics {
                         .map(podSet -> Map.of(
                                 "name", named.apply(podSet.name(), podSet.isNamed()),
                                 "service", named.apply(podSet.service(), podSet.isServiceNamed()),
-                                "count", facts.count(podSet),
+                                "count", helm.count(podSet),
                                 "id", id(podSet),
-                                "leaving", facts.leaving(podSet)))
+                                "leaving", helm.leaving(podSet)))
                         .toList());
         context.put("leavingIds", RebalancingFile.leaving(layout));
         context.put("featuresFile", RenderedKeys.FEATURES);
@@ -93,8 +93,8 @@ final class FrameTopics {
     /** The bytes of the smallest disk, as an expression; empty if no disk has a size. */
     private String disk() {
         List<String> sizes = new ArrayList<>();
-        if (facts.isValue("storage.size")) {
-            sizes.add("include \"" + ChartValues.prefix(cluster) + ".bytes\" " + facts.capacity() + " | int64");
+        if (helm.isValue("storage.size")) {
+            sizes.add("include \"" + ChartValues.prefix(cluster) + ".bytes\" " + helm.capacity() + " | int64");
         }
         layout.allBrokers().stream()
                 .filter(podSet -> podSet.pool().isPresent() || sizes.isEmpty())
@@ -108,10 +108,10 @@ final class FrameTopics {
     /** How many disks with records the brokers have, as an expression. */
     private String disks() {
         int constant = layout.allBrokers().stream()
-                .filter(podSet -> podSet.pool().isPresent() || !facts.isValue("replicaCount"))
+                .filter(podSet -> podSet.pool().isPresent() || !helm.isValue("replicaCount"))
                 .mapToInt(podSet -> (podSet.group().count() - podSet.leaving().size()) * volumes(podSet))
                 .sum();
-        if (!facts.isValue("replicaCount")) {
+        if (!helm.isValue("replicaCount")) {
             return Integer.toString(constant);
         }
         int volumes = volumes(layout.brokers());

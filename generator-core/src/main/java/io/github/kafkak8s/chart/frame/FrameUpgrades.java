@@ -25,14 +25,14 @@ public record FrameUpgrades(
         boolean deletesClaims) {
 
     /** The comparisons for a description whose chart has these values. */
-    public static FrameUpgrades of(Layout layout, HelmFacts facts) {
+    public static FrameUpgrades of(Layout layout, HelmExpressions helm) {
         return new FrameUpgrades(
                 Stream.of("controller.enabled", "externalAccess.enabled", "storage.persistent", "tls.enabled")
-                        .anyMatch(facts::isValue),
+                        .anyMatch(helm::isValue),
                 DataVolume.of(layout.cluster()).stream().anyMatch(DataVolume::isStatic),
                 layout.zooKeeper().isPresent(),
                 layout.externalZooKeeper().isPresent(),
-                !layout.isCombined() || facts.isValue("controller.enabled"),
+                !layout.isCombined() || helm.isValue("controller.enabled"),
                 layout.podSets().stream()
                         .map(podSet -> podSet.group().pods().claimRetention())
                         .flatMap(retention -> Stream.of(retention.whenScaled(), retention.whenDeleted()))

@@ -4,7 +4,7 @@ import io.github.kafkak8s.chart.template.Type;
 import io.github.kafkak8s.chart.values.schema.ConfigSchema;
 import io.github.kafkak8s.chart.values.schema.Schemas;
 import io.github.kafkak8s.chart.values.trees.ConfigProbes;
-import io.github.kafkak8s.chart.values.trees.Topics;
+import io.github.kafkak8s.chart.values.trees.TopicEntries;
 import io.github.kafkak8s.check.provisioning.TopicRules;
 import io.github.kafkak8s.config.EffectiveConfig;
 import io.github.kafkak8s.config.LoggingConfig;
@@ -135,11 +135,11 @@ final class ClusterValues {
                                 : "")
                         + " To delete a topic, set its field deleted to true. The Job does not"
                         + " change topics that are not listed.")
-                .schema(Topics.schema(cluster))
-                .probes(Topics.probes(cluster).toArray())
+                .schema(TopicEntries.schema(cluster))
+                .probes(TopicEntries.probes(cluster).toArray())
                 .trees(
-                        Topics.trees(cluster.provisioning().topics()),
-                        (before, topics) -> before.topics(Topics.of(topics)));
+                        TopicEntries.trees(cluster.provisioning().topics()),
+                        (before, topics) -> before.topics(TopicEntries.of(topics)));
     }
 
     void rebalancing() {

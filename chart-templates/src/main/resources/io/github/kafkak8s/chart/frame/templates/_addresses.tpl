@@ -1,4 +1,4 @@
-[% if facts.isValue("externalAccess.brokerHost") %]
+[% if helm.isValue("externalAccess.brokerHost") %]
 {{- /* The load balancers as JSON: the host name and annotations of each broker, the host name in the start script, and the first one. */}}
 {{- define "[= prefix =].balancers" -}}
 {{- $access := .Values.externalAccess }}
@@ -34,7 +34,7 @@ ipFamilies: Kubernetes rejects two IP families for a single-stack Service. Set i
 {{- end }}
 {{- $proxies := dict[% for mesh, ports in meshPorts.items() %] "[= mesh =]" (list[% for port in ports %] [= port =][% endfor %])[% endfor %] }}
 {{- $ports := list[% for listener in listeners %] [= listener.port =][% endfor %] }}
-[% if facts.isSwitch("externalAccess.enabled") %]
+[% if helm.isSwitch("externalAccess.enabled") %]
 {{- if .Values.externalAccess.enabled }}{{ $ports = int .Values.externalAccess.port | append $ports }}{{ end }}
 [% endif %]
 {{- range get $proxies .Values.serviceMesh }}
@@ -42,11 +42,11 @@ ipFamilies: Kubernetes rejects two IP families for a single-stack Service. Set i
 serviceMesh: the proxy of {{ $.Values.serviceMesh }} needs port {{ . }}, which a listener uses. Give the listener a different port
 {{- end }}
 {{- end }}
-[% if facts.isSwitch("externalAccess.enabled") %]
+[% if helm.isSwitch("externalAccess.enabled") %]
 {{- $access := .Values.externalAccess }}
 {{- if and $access.enabled (eq $access.type "LoadBalancer") }}
 {{- $ofSome := dict "bootstrapAnnotations" $access.bootstrapAnnotations }}
-[% if facts.isValue("externalAccess.brokerHost") %]
+[% if helm.isValue("externalAccess.brokerHost") %]
 {{- $all := include "[= prefix =].balancers" . | fromJson }}
 {{- if has $all.bootstrap $all.hosts }}
 externalAccess.bootstrapHost: {{ $all.bootstrap }} is also the host name of a broker. Use a different name
@@ -125,7 +125,7 @@ listeners.{{ $listener }}.peers: select no pod in the namespace {{ $namespace }}
 
 {{- /* Not empty if applications of a listener name their namespaces. Arguments: the root, the listener. */}}
 {{- define "[= prefix =].hasOtherNamespaces" -}}
-[% if facts.isValue("users") %]
+[% if helm.isValue("users") %]
 {{- range (first .).Values.users }}{{ .namespace | default "" }}{{ end }}
 [% endif %]
 [% for login in layout.logins() %]

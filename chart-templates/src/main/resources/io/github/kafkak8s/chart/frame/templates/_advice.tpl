@@ -60,7 +60,7 @@ a problem that says to keep them. Argument: that of "changes"; its problems.
 {{- end }}
 {{- end }}
 [% endif %]
-[% if facts.isValue("tls.enabled") %]
+[% if helm.isValue("tls.enabled") %]
 
 {{- /*
 Why old and new pods could not connect, and what avoids a break. Argument: what the pods use before and after; what of that the new and the

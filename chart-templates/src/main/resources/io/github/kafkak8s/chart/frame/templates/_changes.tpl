@@ -35,7 +35,7 @@ after by name, each with the files of its pods, their static volumes, NetworkPol
 {{- if and $quorum.kind (ne $quorum.kind $next.kind) }}
 {{- if not $moves }}
 {{- $instead := "To move from ZooKeeper to KRaft, describe a migration. For any other change, install a second release and copy the topics" }}
-[% if facts.isValue("controller.enabled") %]
+[% if helm.isValue("controller.enabled") %]
 {{- if not (contains "ZooKeeper" $quorum.kind) }}
 {{- $instead = printf "Keep %scontroller.enabled at %t. %s" $values (ne $quorum.kind "combined mode") $anew }}
 {{- end }}
@@ -86,7 +86,7 @@ after by name, each with the files of its pods, their static volumes, NetworkPol
 {{- $needs = include "[= prefix =].missing" (list $new.uses $old.offers) | fromJsonArray }}
 {{- end }}
 {{- if or $lacks $needs }}
-[% if facts.isValue("tls.enabled") %]
+[% if helm.isValue("tls.enabled") %]
 {{- $stop = include "[= prefix =].otherTls" (list $old.uses $new.uses $lacks $needs $release.Name $values) }}
 [% else %]
 {{- $advice := "Follow the steps of TlsStep in the description, one upgrade at a time" }}
@@ -114,7 +114,7 @@ after by name, each with the files of its pods, their static volumes, NetworkPol
 {{- $instead = printf "Keep at least %d brokers, because the replication factor is %d. To use fewer brokers, first reduce the replication factor of all topics with kafka-reassign-partitions.sh" $factor $factor }}
 {{- end }}
 {{- end }}
-[% if facts.isValue("controller.enabled") %]
+[% if helm.isValue("controller.enabled") %]
 {{- if or $old.controller $new.controller }}
 {{- $instead = printf "Keep %sreplicaCount at %d" $values (int $old.replicas) }}
 {{- end }}
@@ -152,7 +152,7 @@ after by name, each with the files of its pods, their static volumes, NetworkPol
 [% endif %]
 {{- if $unseen }}
 {{- $says := print "the new pods would not find the existing data in " (join " and in " $unseen) }}
-[% if facts.isValue("storage.persistent") %]
+[% if helm.isValue("storage.persistent") %]
 {{- $hasClaims := contains " on claim " (first $unseen) }}
 {{- if eq $hasClaims (empty $rendered.set.spec.volumeClaimTemplates) }}
 {{- $says = printf "%s. Keep %sstorage.persistent at %t. %s" $says $values $hasClaims $anew }}
@@ -241,7 +241,7 @@ after by name, each with the files of its pods, their static volumes, NetworkPol
 {{- end }}
 {{- end }}
 {{- end }}
-[% if facts.isValue("finalizedVersion") %]
+[% if helm.isValue("finalizedVersion") %]
 {{- if .before }}
 {{- $harms = include "[= prefix =].finalizing" .root | fromJsonArray | concat $harms }}
 {{- end }}
@@ -254,7 +254,7 @@ after by name, each with the files of its pods, their static volumes, NetworkPol
 {{- end }}
 {{- end }}
 {{- $problems = concat $problems $refused | uniq }}
-[% if facts.isValue("tls.enabled") %]
+[% if helm.isValue("tls.enabled") %]
 {{- if and $stop (not (has (print "encryption:" $release.Name) ($.root.Values.acceptedChanges | default list))) }}
 {{- /* Last, because nobody should stop the pods while the upgrade is refused for another reason. */}}
 {{- $problems = append $problems (include "[= prefix =].fullStop" (list . $stop $harms)) }}
@@ -334,7 +334,7 @@ files of its pods.
 {{- $from := keys $old.members | sortAlpha }}
 {{- $to := keys $new.members | sortAlpha }}
 {{- $instead := "" }}
-[% if facts.isValue("controller.enabled") %]
+[% if helm.isValue("controller.enabled") %]
 {{- $domain := regexFind "[.]svc[.].*" (get $old.members (first $from)) }}
 {{- if ne (len $from) (len $to) }}
 {{- $instead = printf ". Keep %scontroller.replicaCount at %d. To change it, install a second release and copy the topics" (index . 1) (len $from) }}

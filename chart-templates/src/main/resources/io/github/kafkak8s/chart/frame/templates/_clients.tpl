@@ -15,7 +15,7 @@ of values; the older names of values in use.
 {{- $next := "" }}
 {{- range $name, $other := $new.ports }}{{ if eq $other $port }}{{ $next = $name }}{{ end }}{{ end }}
 {{- $path := printf "%slisteners.%s" $.values $next }}
-[% if facts.isValue("externalAccess.enabled") %]
+[% if helm.isValue("externalAccess.enabled") %]
 {{- if eq $next "external" }}{{ $path = print $.values "externalAccess" }}{{ end }}
 [% endif %]
 {{- $outside := get $new.outside $next | default list }}
@@ -33,7 +33,7 @@ of values; the older names of values in use.
 {{- end }}
 {{- /* Both names at once, with different peers, would be refused. */}}
 {{- $name := printf "listeners.%s.peers" $next }}
-[% if facts.isValue("externalAccess.enabled") %]
+[% if helm.isValue("externalAccess.enabled") %]
 {{- if eq $next "external" }}{{ $name = "externalAccess.peers" }}{{ end }}
 [% endif %]
 {{- $keep := printf "--set-json '%s%s=%s'" $.values (get $.olderNames $name | default $name) (toJson $peers) }}
@@ -63,13 +63,13 @@ of values; the older names of values in use.
 {{- else }}
 {{- $other := get $new.ports $listener }}
 {{- $instead := "Keep the listener in the description until no client uses it" }}
-[% if facts.isValue("externalAccess.enabled") %]
+[% if helm.isValue("externalAccess.enabled") %]
 {{- if eq $listener "external" }}
 {{- $keep := ternary "enabled at true" (regexFind "^[0-9]+" $port | print "port at ") (empty $other) }}
 {{- $instead = printf "Keep %sexternalAccess.%s until no client uses the listener" $.values $keep }}
 {{- end }}
 [% endif %]
-[% if facts.isValue("tls.enabled") %]
+[% if helm.isValue("tls.enabled") %]
 {{- if and $other (ne (hasSuffix "SSL" $port) (hasSuffix "SSL" $other)) }}
 {{- $instead = printf "Keep %stls.enabled at %t until you can change the settings of all clients" $.values (hasSuffix "SSL" $port) }}
 {{- end }}
@@ -152,7 +152,7 @@ protocol; the namespace.
 {{- dict "everyone" $everyone "peers" $peers | toJson }}
 {{- end }}
 
-[% if "LoadBalancers" in accesses or facts.isSwitch("externalAccess.enabled") %]
+[% if "LoadBalancers" in accesses or helm.isSwitch("externalAccess.enabled") %]
 {{- /* Not empty if load balancers cannot enforce these peers: they know only whole ranges of addresses. */}}
 {{- define "[= prefix =].needsPolicies" -}}
 {{- range . }}{{ if or (not .ipBlock) (dig "ipBlock" "except" list .) }}true{{ end }}{{ end }}

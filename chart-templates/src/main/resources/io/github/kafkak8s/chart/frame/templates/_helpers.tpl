@@ -27,7 +27,7 @@ counts. Argument: the indentation, maps.
 {{- /* Names of the StatefulSets, each in a line. The line ends are LF, even if Git has changed those of this file. */}}
 {{- define "[= prefix =].statefulSets" }}
 [% for statefulSet in statefulSets %]
-[% if loop.first and facts.isSwitch("controller.enabled") %]
+[% if loop.first and helm.isSwitch("controller.enabled") %]
 {{- if .Values.controller.enabled }}
 {{- "\n" }}[= statefulSet =]
 {{- end }}
@@ -117,7 +117,7 @@ Argument: the root, the own limit, the request. */}}
 {{- min 6144 (div (mul $memory (index . 1)) 100) | max 1 }}
 {{- end }}
 {{- end }}
-[% if "LoadBalancers" in accesses or facts.isSwitch("externalAccess.enabled") %]
+[% if "LoadBalancers" in accesses or helm.isSwitch("externalAccess.enabled") %]
 
 {{- /* The ranges of addresses among the peers of a listener, as JSON. */}}
 {{- define "[= prefix =].sourceRanges" -}}
@@ -130,7 +130,7 @@ Argument: the root, the own limit, the request. */}}
 {{- toJson $ranges }}
 {{- end }}
 [% endif %]
-[% if "NodePorts" in accesses or facts.isSwitch("externalAccess.enabled") %]
+[% if "NodePorts" in accesses or helm.isSwitch("externalAccess.enabled") %]
 
 {{- /* A host and the colon before its port: an IPv6 address has brackets there. */}}
 {{- define "[= prefix =].beforePort" -}}
@@ -176,7 +176,7 @@ Argument: the root, the own limit, the request. */}}
 {{- /* A replication factor: as configured, else 3 or as many as there are brokers. Argument: the root and the key. */}}
 {{- define "[= prefix =].replicationFactor" -}}
 {{- $root := first . }}
-{{- get (include "[= prefix =].config" $root | fromJson) (index . 1) | default [= facts.replicationFactor() =] }}
+{{- get (include "[= prefix =].config" $root | fromJson) (index . 1) | default [= helm.replicationFactor() =] }}
 {{- end }}
 
 {{- /* A whole number in a text as Kafka reads it, where Helm takes 010 for octal; 0 for any other text. */}}

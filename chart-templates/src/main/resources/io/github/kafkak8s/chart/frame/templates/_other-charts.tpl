@@ -53,10 +53,10 @@ Argument: the path so far, the keys below it, the rows of known-values.yaml, wha
 image.tag: {{ $tag }} is a tag of Bitnami's image, which has Kafka in other directories. Remove the tag, and use apache/kafka or a mirror of it
 {{- end }}
 [% endif %]
-[% if facts.isValue("metrics.image.repository") %]
+[% if helm.isValue("metrics.image.repository") %]
 {{- if regexMatch "^(docker[.]io/)?(danielqsj/kafka-exporter|apache/kafka)$" .Values.metrics.image.repository }}
 metrics.image.repository: {{ .Values.metrics.image.repository }} does not contain the JMX exporter. Remove the image
-[% if facts.isValue("companions.kafkaExporter.enabled") %]
+[% if helm.isValue("companions.kafkaExporter.enabled") %]
 {{- print ". For the exporter of consumer lag, use companions.kafkaExporter" }}
 [% endif %]
 {{- end }}

@@ -26,7 +26,7 @@ enabled: false works only in an umbrella chart. Here, Helm would still install e
 {{- end }}
 {{- $longest := [= longestName =] }}
 [% if longestName > longestWithTopics %]
-{{- if or .Values.topics .Values.rebalancing .Values.finalizedVersion[% if generatesCertificates %] true[% elif facts.isSwitch("tls.enabled") %] (include "[= prefix =].generatesCertificates" .)[% endif %] }}
+{{- if or .Values.topics .Values.rebalancing .Values.finalizedVersion[% if generatesCertificates %] true[% elif helm.isSwitch("tls.enabled") %] (include "[= prefix =].generatesCertificates" .)[% endif %] }}
 {{- /* Names of Jobs are made of it, too. */}}
 {{- $longest = [= longestWithTopics =] }}
 {{- end }}
@@ -39,7 +39,7 @@ enabled: false works only in an umbrella chart. Here, Helm would still install e
 {{- end }}
 {{ $source }}: {{ printf "%q" $name }} has {{ len $name }} characters, so the names derived from it would be too long. Use at most {{ $longest }}{{ $way }}
 {{- end }}
-{{- $count := [= facts.brokerCount() =] }}
+{{- $count := [= helm.brokerCount() =] }}
 {{- range $key := list[% for key in factors %] "[= key =]"[% endfor %] }}
 {{- $text := include "[= prefix =].replicationFactor" (list $ $key) }}
 {{- $factor := include "[= prefix =].whole" $text | int }}
@@ -73,12 +73,12 @@ image.repository: {{ .Values.image.repository }} does not have Kafka in the dire
 config.{{ $copies }}: {{ get $config $copies }} exceeds the number of brokers, {{ $count }}, so Kafka cannot create the topic that lists remote segments. Use at most {{ $count }}, or remove it
 {{- end }}
 [% for pods in withoutPlugins %]
-{{- if and [= ".Values.controller.enabled " if facts.isSwitch("controller.enabled") else "" =][= "" if plugin.mounted else '(get (.Values.env | default dict) "CLASSPATH" | default "" | trim) ' =](regexMatch "[= plugin.image =]" [= pods.repository =]) }}
+{{- if and [= ".Values.controller.enabled " if helm.isSwitch("controller.enabled") else "" =][= "" if plugin.mounted else '(get (.Values.env | default dict) "CLASSPATH" | default "" | trim) ' =](regexMatch "[= plugin.image =]" [= pods.repository =]) }}
 {{- include "[= prefix =].pluginProblems" (list "[= pods.name =]" (include "[= prefix =].[= pods.settings =]" . | fromJson)) }}
 {{- end }}
 [% endfor %]
-[% if facts.capacity() %]
-{{- include "[= prefix =].capacityProblems" (list . "config" $config [= facts.capacity() =]) }}
+[% if helm.capacity() %]
+{{- include "[= prefix =].capacityProblems" (list . "config" $config [= helm.capacity() =]) }}
 [% endif %]
 {{- include "[= prefix =].topicProblems" . }}
 [% for pool in poolsWithSettings %]
@@ -108,7 +108,7 @@ env.{{ $name }}: sets the heap of every JVM of the pod, regardless of the memory
 env.{{ $name }}: chooses a garbage collector for every JVM of the pod. The probes use a different collector, and would fail. Use garbageCollector in the description instead
 {{- end }}
 {{- end }}
-[% set hasExternal = facts.isSwitch("externalAccess.enabled") %]
+[% set hasExternal = helm.isSwitch("externalAccess.enabled") %]
 [% if hasExternal %]
 {{- $ofBalancers := ternary .Values.externalAccess.annotations dict (and .Values.externalAccess.enabled (eq .Values.externalAccess.type "LoadBalancer")) }}
 [% endif %]
@@ -140,8 +140,8 @@ externalAccess.brokerAnnotations[{{ $ordinal }}].{{ $key }}: looks like a secret
 {{- end }}
 {{- end }}
 {{- end }}
-[% if facts.isValue("metrics.dashboard.enabled") %]
-{{- if and [= ".Values.metrics.enabled " if facts.isValue("metrics.enabled") else "" =].Values.metrics.dashboard.enabled (hasKey (.Values.commonAnnotations | default dict) "k8s-sidecar-target-directory") }}
+[% if helm.isValue("metrics.dashboard.enabled") %]
+{{- if and [= ".Values.metrics.enabled " if helm.isValue("metrics.enabled") else "" =].Values.metrics.dashboard.enabled (hasKey (.Values.commonAnnotations | default dict) "k8s-sidecar-target-directory") }}
 commonAnnotations: k8s-sidecar-target-directory is set by the chart, for its dashboard. Remove it
 {{- end }}
 [% endif %]

@@ -27,7 +27,7 @@ the StatefulSets before and after an upgrade.
 {{- if and $isOurs (ne $old $new) (eq "LoadBalancer" ($service.spec.type | default "")) (eq "LoadBalancer" ($next.type | default "")) }}
 {{- $problems = printf "Service %s: Kubernetes cannot change loadBalancerClass from %q to %q. Keep the class. Otherwise, interrupt the external clients, accept other IP addresses, and first run \"%s spec.type=LoadBalancer\"" $name $old $new $all | append $problems }}
 {{- end }}
-[% if facts.isValue("externalAccess.brokerHost") %]
+[% if helm.isValue("externalAccess.brokerHost") %]
 {{- /* Another domain is refused together with the addresses of the brokers. */}}
 {{- $old = dig "metadata" "annotations" "external-dns.alpha.kubernetes.io/hostname" "" $service }}
 {{- $new = dig "services" $name "metadata" "annotations" "external-dns.alpha.kubernetes.io/hostname" "" $rendered }}
@@ -78,7 +78,7 @@ kubectl patch pvc -n {{ $namespace }} {{ join " " . }} -p '{{ dict "spec" (dict 
 {{- end }}
 {{- end }}
 
-[% if layout.isWithKRaft() and (generatesCertificates or facts.isSwitch("tls.enabled")) %]
+[% if layout.isWithKRaft() and (generatesCertificates or helm.isSwitch("tls.enabled")) %]
 {{- /* The hosts that an upgrade adds to a generated certificate. Argument: the root. */}}
 {{- define "[= prefix =].newHosts" -}}
 {{- $rendered := include (print .Template.BasePath "/certs/cronjob.yaml") . | fromYaml }}
@@ -122,7 +122,7 @@ A Job raises the replication factor of {{ .name }} from {{ $old }} to {{ $new }}
 {{- end }}
 {{- end }}
 {{- end }}
-[% if facts.isValue("finalizedVersion") %]
+[% if helm.isValue("finalizedVersion") %]
 
 {{- /* What an upgrade must not do to the version that the Job finalizes, as a JSON array of harms. Argument: the root. */}}
 {{- define "[= prefix =].finalizing" -}}
@@ -149,7 +149,7 @@ A Job raises the replication factor of {{ .name }} from {{ $old }} to {{ $new }}
 {{- /* Applications that an upgrade moves to another namespace without consent, or to one that is missing, as a JSON array of problems. Argument: the root. */}}
 {{- define "[= prefix =].movedUsers" -}}
 {{- $problems := list }}
-[% if layout.logins() or facts.isSwitch("tls.enabled") %]
+[% if layout.logins() or helm.isSwitch("tls.enabled") %]
 {{- $values := include "[= prefix =].valuesPath" . }}
 {{- $name := include "[= prefix =].fullname" . | printf "%s-applications" }}
 {{- $running := lookup "v1" "ConfigMap" .Release.Namespace $name }}
@@ -167,7 +167,7 @@ A Job raises the replication factor of {{ .name }} from {{ $old }} to {{ $new }}
 {{- if $isMissing }}
 {{- $problems = printf "the namespace %s of %s does not exist, so the upgrade would fail halfway. Create the namespace, or correct its name" $to $user | append $problems }}
 {{- else if and (hasKey $files $user) (ne $from $to) (not (has $token ($.Values.acceptedChanges | default list))) }}
-{{- $problems = printf "%s.namespace: changes from %s to %s, so Helm would delete the Secret with the password of running clients. To keep the password, copy it to a Secret in %s, and set passwordSecret. Then add %s to %sacceptedChanges" (print "[= "users" if facts.isSwitch("tls.enabled") else "applications" =][" $user "]") $from $to $to $token $values | append $problems }}
+{{- $problems = printf "%s.namespace: changes from %s to %s, so Helm would delete the Secret with the password of running clients. To keep the password, copy it to a Secret in %s, and set passwordSecret. Then add %s to %sacceptedChanges" (print "[= "users" if helm.isSwitch("tls.enabled") else "applications" =][" $user "]") $from $to $to $token $values | append $problems }}
 {{- end }}
 {{- end }}
 [% endif %]

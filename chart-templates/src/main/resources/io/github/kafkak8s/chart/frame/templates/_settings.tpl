@@ -38,7 +38,7 @@
 {{ $path }}.log.retention.ms: deletes every record after less than a second. If you mean hours, set log.retention.hours to {{ get $own "log.retention.ms" }} instead
 {{- end }}
 {{- $authorizer := get $all "authorizer.class.name" | trim }}
-[% if facts.isSwitch("tls.enabled") %]
+[% if helm.isSwitch("tls.enabled") %]
 {{- /* With TLS, another check refuses these settings. */}}
 {{- if $root.Values.tls.enabled }}{{ $authorizer = "" }}{{ end }}
 [% endif %]
@@ -58,7 +58,7 @@
 {{ $path }}.[= tieredStorage =]: does not work without remote.log.storage.manager.class.name, the class that stores segments. Set that class
 {{- end }}
 {{- $listener := get $all "remote.log.metadata.manager.listener.name" | trim | upper }}
-[% if facts.isSwitch("tls.enabled") or facts.isSwitch("externalAccess.enabled") %]
+[% if helm.isSwitch("tls.enabled") or helm.isSwitch("externalAccess.enabled") %]
 {{- $listeners := include "[= prefix =].brokerListeners" $root | fromJsonArray }}
 [% else %]
 {{- $listeners := list[% for name in remote.listeners %] "[= name =]"[% endfor %] }}
@@ -153,7 +153,7 @@ config.{{ $key }}: {{ $name }} is a plugin that {{ $pods }} also load. They do n
 {{- $manager := get $given "remote.log.metadata.manager.class.name" | default "[= remote.manager =]" | trim }}
 {{- if and (eq (get $given "[= tieredStorage =]") "true") (eq $manager "[= remote.manager =]") }}
 {{- $prefix := get $given "remote.log.metadata.manager.impl.prefix" | default "rlmm.config." }}
-[% if facts.isSwitch("tls.enabled") %]
+[% if helm.isSwitch("tls.enabled") %]
 {{- $listener := include "[= prefix =].brokerListeners" . | fromJsonArray | first }}
 [% else %]
 {{- $listener := "[= remote.listener =]" }}
@@ -164,13 +164,13 @@ config.{{ $key }}: {{ $name }} is a plugin that {{ $pods }} also load. They do n
 {{- range $key, $_ := $given }}
 {{- $secured = or $secured (and (hasPrefix $prefix $key) (trimPrefix $prefix $key | regexMatch "^[= remote.security =]$")) }}
 {{- end }}
-{{- if [= "and .Values.tls.enabled (not $secured)" if facts.isSwitch("tls.enabled") else "not $secured" =] }}
+{{- if [= "and .Values.tls.enabled (not $secured)" if helm.isSwitch("tls.enabled") else "not $secured" =] }}
 [% for key, value in remote.client.items() %]
 {{- $_ := set $derived (print $prefix "remote.log.metadata.common.client.[= key =]") [= value =] }}
 [% endfor %]
 {{- end }}
 [% endif %]
-{{- $brokers := [= facts.brokerCount() =] }}
+{{- $brokers := [= helm.brokerCount() =] }}
 {{- if lt $brokers 3 }}
 {{- $_ := toString $brokers | set $derived (print $prefix "remote.log.metadata.topic.replication.factor") }}
 [% if remote.minimum %]

@@ -1,7 +1,7 @@
 [% if cluster.chartSwitches() %]
-[% set hasTls = facts.isSwitch("tls.enabled") %]
-[% set hasExternal = facts.isSwitch("externalAccess.enabled") %]
-[% if facts.isSwitch("controller.enabled") %]
+[% set hasTls = helm.isSwitch("tls.enabled") %]
+[% set hasExternal = helm.isSwitch("externalAccess.enabled") %]
+[% if helm.isSwitch("controller.enabled") %]
 {{- /* How many pods are KRaft controllers. */}}
 {{- define "[= prefix =].quorumSize" -}}
 {{- ternary .Values.controller.replicaCount .Values.replicaCount .Values.controller.enabled | int }}
@@ -60,7 +60,7 @@
 {{- if and $access.enabled (first .).Values.tls.enabled }}
 {{- if eq $access.type "LoadBalancer" }}
 {{- $all = list (print "*." $access.domain) }}
-[% if facts.isValue("externalAccess.brokerHost") %]
+[% if helm.isValue("externalAccess.brokerHost") %]
 {{- if $access.brokerHost }}
 {{- with include "[= prefix =].balancers" (first .) | fromJson }}{{ $all = append .hosts .bootstrap }}{{ end }}
 {{- end }}
@@ -99,7 +99,7 @@
 {{- if has (include "[= prefix =].valueAt" (list $ $switch)) (list "false" `""`) }}
 {{- range $path := $paths }}
 {{- if ne (include "[= prefix =].valueAt" (list $ $path)) (get $defaults $path | toJson) }}
-[% if facts.isSwitch("controller.enabled") %]
+[% if helm.isSwitch("controller.enabled") %]
 {{- if hasPrefix "controller." $path }}
 {{ $path }}: has no effect, because there are no dedicated controllers. For the pods that store records, use {{ trimPrefix "controller." $path }} instead. For dedicated controllers, which store only metadata, set controller.enabled to true
 {{- else if eq $path "leavingBrokers" }}
@@ -107,7 +107,7 @@ leavingBrokers: cannot remove brokers that are also the controllers. Set it to 0
 {{- else }}
 [% endif %]
 {{ $path }}: has no effect without {{ $switch }}. Set {{ $switch }}{{ if hasSuffix ".enabled" $switch }} to true{{ end }}, or remove this value
-[% if facts.isSwitch("controller.enabled") %]
+[% if helm.isSwitch("controller.enabled") %]
 {{- end }}
 [% endif %]
 {{- end }}
@@ -115,7 +115,7 @@ leavingBrokers: cannot remove brokers that are also the controllers. Set it to 0
 {{- end }}
 {{- end }}
 [% endif %]
-[% if facts.isSwitch("controller.enabled") %]
+[% if helm.isSwitch("controller.enabled") %]
 {{- $size := include "[= prefix =].quorumSize" . | int }}
 {{- if not (has $size (list 1 3 5 7 9)) }}
 {{- if .Values.controller.enabled }}
@@ -128,7 +128,7 @@ replicaCount: {{ $size }} is not a useful size for a quorum, and the brokers are
 controller.enabled: the StatefulSet name {{ $name }}-controller has more than [= longestStatefulSet =] characters, so its pods could not start. Use a shorter release name, or set fullnameOverride
 {{- end }}
 [% endif %]
-[% if facts.isSwitch("metrics.enabled") %]
+[% if helm.isSwitch("metrics.enabled") %]
 {{- with .Values.metrics }}
 {{- if and .existingConfigMap (or .prometheusRule.enabled .dashboard.enabled) }}
 metrics.existingConfigMap: replaces the chart's rules, which its alerts and its dashboard need. Remove it, or turn off metrics.prometheusRule and metrics.dashboard
@@ -181,7 +181,7 @@ config.{{ $key }}: has no effect without TLS. Remove the setting, or set tls.ena
 {{- define "[= prefix =].externalProblems" -}}
 {{- $root := . }}
 {{- $access := .Values.externalAccess }}
-{{- $count := [= facts.brokerCount() =] }}
+{{- $count := [= helm.brokerCount() =] }}
 {{- $lastPod := printf "%s-%d" ([= brokerSets[0].name =]) (sub $count 1) }}
 {{- $unspecified := "^(0[.]0[.]0[.]0|[0:]+)$" }}
 {{- if not [= "(or .Values.tls.enabled $access.acceptOpen)" if hasTls else "$access.acceptOpen" =] }}
@@ -189,7 +189,7 @@ externalAccess.enabled: without TLS, anyone who reaches the port could read, wri
 {{- end }}
 {{- $taken := list[% for port in takenPorts %] [= port =][% endfor %] [= listeners[0].port =] }}
 [% if metricsPort %]
-{{- if [= ".Values.metrics.enabled" if facts.isValue("metrics.enabled") else "true" =] }}{{ $taken = append $taken [= metricsPort =] }}{{ end }}
+{{- if [= ".Values.metrics.enabled" if helm.isValue("metrics.enabled") else "true" =] }}{{ $taken = append $taken [= metricsPort =] }}{{ end }}
 [% endif %]
 {{- if has (int $access.port) $taken }}
 externalAccess.port: {{ int $access.port }} is reserved for another purpose in the pods. Use a different port, such as 9094

@@ -62,7 +62,7 @@
 {{- $root := . }}
 [% endif %]
 {{- $servers := list }}
-[% if facts.isSwitch("tls.enabled") %]
+[% if helm.isSwitch("tls.enabled") %]
 {{- $port := ternary [= layout.replication().get(0).port().number() =] [= off.replication().get(0).port().number() =] .Values.tls.enabled }}
 {{- $domain := printf "%s.svc.%s:%d" .Release.Namespace .Values.clusterDomain $port }}
 [% else %]
@@ -100,7 +100,7 @@
 {{- end }}
 {{- end }}
 
-[% if facts.isValue("finalizedVersion") %]
+[% if helm.isValue("finalizedVersion") %]
 {{- /* The levels to which the Job raises Kafka's features. Argument: the root. */}}
 {{- define "[= prefix =].featureLevels" -}}
 {{- $levels := dict
@@ -115,9 +115,9 @@
 {{- /* What is wrong with topics that are valid one by one, each problem in a line. Argument: the root. */}}
 {{- define "[= prefix =].topicProblems" -}}
 {{- $root := . }}
-{{- $count := [= facts.brokerCount() =] }}
+{{- $count := [= helm.brokerCount() =] }}
 [% if countIsValue or leavingIds %]
-{{- $leaving := [= facts.leavingCount() =] }}
+{{- $leaving := [= helm.leavingCount() =] }}
 {{- $staying := sub $count $leaving }}
 [% else %]
 {{- $staying := $count }}
@@ -243,7 +243,7 @@ topics: the diskShare values add up to {{ $shares }} percent of each disk. Reduc
 topics: an application in this chart needs the topic [= topic =]. Add it to the list
 {{- end }}
 [% endfor %]
-[% if facts.isValue("finalizedVersion") %]
+[% if helm.isValue("finalizedVersion") %]
 {{- with $root.Values.finalizedVersion }}
 {{- $version := include "[= prefix =].version" $root }}
 {{- if semverCompare (regexFind "^[0-9]+[.][0-9]+" . | printf "<%s.0") $version }}

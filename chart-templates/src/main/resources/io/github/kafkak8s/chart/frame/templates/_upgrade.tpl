@@ -52,7 +52,7 @@ Argument: the root.
 {{- end }}
 {{- end }}
 
-[% if facts.isSwitch("controller.enabled") %]
+[% if helm.isSwitch("controller.enabled") %]
 {{- /*
 Why an installation does not fit the claims that an earlier release left; else nothing. With other controllers, the brokers would discard
 their topics. Argument: the root.
@@ -99,7 +99,7 @@ their topics. Argument: the root.
 {{- $_ := set $before .metadata.name (dict "set" . "files" (lookup "v1" "ConfigMap" $.Release.Namespace (include "[= prefix =].configMap" . | default "-")).data) }}
 {{- end }}
 {{- end }}
-[% if facts.isValue("tls.enabled") %]
+[% if helm.isValue("tls.enabled") %]
 {{- /* Once a break has stopped the pods, only claims show how many there were, and a scale-down has left some behind. */}}
 {{- $scaledDown := list }}
 {{- range $name, $running := $before }}
@@ -113,11 +113,11 @@ their topics. Argument: the root.
 {{- /* For NOTES.txt. */}}
 {{- $_ := include "[= prefix =].restarts" (dict "before" $before "after" $after) | set . "restarts" }}
 {{- $_ := include "[= prefix =].loginNotes" (list $before $after) | set . "loginNotes" }}
-[% if layout.isWithKRaft() and (generatesCertificates or facts.isSwitch("tls.enabled")) %]
+[% if layout.isWithKRaft() and (generatesCertificates or helm.isSwitch("tls.enabled")) %]
 {{- $_ := include "[= prefix =].newHosts" . | set . "newHosts" }}
 [% endif %]
 {{- $_ := include "[= prefix =].claimPatches" (list . $after) | set . "claimPatches" }}
-[% if facts.isValue("users") %]
+[% if helm.isValue("users") %]
 {{- $users := include "[= prefix =].users" . | fromJson }}
 {{- $removed := list }}
 {{- $applications := include "[= prefix =].fullname" . | printf "%s-applications" }}
@@ -348,7 +348,7 @@ its claims. As JSON; {} if nothing is left. Argument: the StatefulSet, if there 
 {{- end }}
 {{- end }}
 {{- $claimTemplates := .rendered.spec.volumeClaimTemplates }}
-[% if facts.isValue("storage.persistent") %]
+[% if helm.isValue("storage.persistent") %]
 {{- /* Without pods, only claims show that the data was not in an emptyDir. */}}
 {{- if not (or $claimTemplates $pods) }}
 {{- $claimTemplates = list (dict "metadata" (dict "name" "data")) }}

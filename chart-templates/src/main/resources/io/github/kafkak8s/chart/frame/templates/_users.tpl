@@ -1,4 +1,4 @@
-[% if facts.isSwitch("tls.enabled") %]
+[% if helm.isSwitch("tls.enabled") %]
 
 {{- /* The Secret with the certificate of the pods. */}}
 {{- define "[= prefix =].tlsSecret" -}}
@@ -13,7 +13,7 @@
 {{- /* All users that the Job creates, each with the name of its file and with the defaults of its fields, as JSON. */}}
 {{- define "[= prefix =].logins" -}}
 {{- $users := .Values.users | default list }}
-[% if facts.isSwitch("companions.kafkaExporter.enabled") %]
+[% if helm.isSwitch("companions.kafkaExporter.enabled") %]
 {{- if and .Values.tls.enabled .Values.companions.kafkaExporter.enabled }}
 {{- $name := include "[= prefix =].fullname" . | printf "%s-kafka-exporter" }}
 {{- $users = dict "file" "companion.kafka-exporter" "name" $name "describes" (list "*") | append $users }}

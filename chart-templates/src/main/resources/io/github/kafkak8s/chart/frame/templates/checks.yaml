@@ -12,10 +12,10 @@
 {{- $problems = concat (.forgottenValues | default list) $problems | uniq }}
 [% endif %]
 {{- end }}
-[% if facts.isSwitch("controller.enabled") %]
+[% if helm.isSwitch("controller.enabled") %]
 {{- /* Only a real cluster lists kinds. Libraries that merely render would try to reach one for a lookup. */}}
 {{- $hasCluster := .Capabilities.APIVersions.Has "v1/PersistentVolumeClaim" }}
-{{- if not (or (not $hasCluster) .Release.IsUpgrade .foreignProblems[= " (not .Values.storage.persistent)" if facts.isSwitch("storage.persistent") else "" =]) }}
+{{- if not (or (not $hasCluster) .Release.IsUpgrade .foreignProblems[= " (not .Values.storage.persistent)" if helm.isSwitch("storage.persistent") else "" =]) }}
 {{- $problems = include "[= prefix =].otherQuorum" . | list | compact | concat $problems }}
 {{- end }}
 [% endif %]

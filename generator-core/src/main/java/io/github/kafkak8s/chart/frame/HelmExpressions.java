@@ -10,19 +10,19 @@ import java.util.List;
 import java.util.Set;
 
 /** Numbers and texts of a description as Helm expressions: the chart's value if users can set it, else the constant. */
-public final class HelmFacts {
+public final class HelmExpressions {
     private final Layout layout;
     private final Set<String> paths;
     private final Set<String> switches;
     private final String root;
 
     /**
-     * The facts for templates that have a name for Helm's root.
+     * The expressions for templates that have a name for Helm's root.
      *
      * @param values those of the chart
      * @param root the name, such as {@code $root}
      */
-    public HelmFacts(Layout layout, List<ChartValue> values, String root) {
+    public HelmExpressions(Layout layout, List<ChartValue> values, String root) {
         this.layout = layout;
         this.paths = ChartValues.paths(values);
         this.switches = ChartValues.paths(

@@ -16,21 +16,21 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /** Topics as entries of the value {@code topics} and back. */
-public final class Topics {
+public final class TopicEntries {
     private static final String PARTITIONS = "partitions";
     private static final String REPLICATION_FACTOR = "replicationFactor";
     private static final String DISK_SHARE = "diskShare";
     private static final String DELETED = "deleted";
     private static final String CONFIG = "config";
 
-    private Topics() {}
+    private TopicEntries() {}
 
     public static List<Map<String, Object>> trees(List<Topic> topics) {
-        return topics.stream().map(Topics::tree).toList();
+        return topics.stream().map(TopicEntries::tree).toList();
     }
 
     public static Topic[] of(List<?> trees) {
-        return Trees.maps(trees).stream().map(Topics::topic).toArray(Topic[]::new);
+        return Trees.maps(trees).stream().map(TopicEntries::topic).toArray(Topic[]::new);
     }
 
     public static Map<String, Object> schema(KafkaCluster cluster) {
