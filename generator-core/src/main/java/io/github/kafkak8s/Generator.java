@@ -4,6 +4,7 @@ import io.github.kafkak8s.changes.ClaimTemplates;
 import io.github.kafkak8s.changes.RunningVersions;
 import io.github.kafkak8s.chart.Chart;
 import io.github.kafkak8s.chart.ChartInfo;
+import io.github.kafkak8s.chart.switches.ChartSwitchRules;
 import io.github.kafkak8s.chart.template.Unexplained;
 import io.github.kafkak8s.check.Check;
 import io.github.kafkak8s.check.InvalidClusterException;
@@ -143,7 +144,7 @@ public final class Generator {
      * its decorations.
      */
     public static List<Problem> problems(KafkaCluster cluster, Function<KafkaCluster, Decorations> decorations) {
-        List<Problem> problems = Check.problems(cluster);
+        List<Problem> problems = ChartSwitchRules.allProblems(cluster);
         return problems.isEmpty() ? new DecoratedResources(decorations).problems(cluster) : problems;
     }
 

@@ -53,8 +53,9 @@ class ArchitectureTest {
             chart.template   yaml
             chart.discovery  chart.template
             chart.values     records model layout rewrite config scripts containers check resources yaml chart.discovery chart.template
-            chart.frame      model layout rewrite facts config scripts containers check resources yaml chart.discovery chart.values config.versions
-            chart            records model layout rewrite config scripts containers resources yaml chart.template chart.discovery chart.values chart.frame
+            chart.switches   records model layout rewrite config scripts check chart.template chart.discovery chart.values
+            chart.frame      model layout facts config scripts containers check resources yaml chart.discovery chart.values chart.switches config.versions
+            chart            records model layout rewrite config scripts containers resources yaml chart.template chart.discovery chart.values chart.switches chart.frame
             changes          records model layout facts check yaml config.versions
             plan             layout facts yaml changes
             takeover         records model layout config scripts containers check yaml

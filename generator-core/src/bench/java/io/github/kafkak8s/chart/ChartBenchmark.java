@@ -1,7 +1,7 @@
 package io.github.kafkak8s.chart;
 
 import com.example.kafka.OrdersKafka;
-import io.github.kafkak8s.chart.values.ChartValues;
+import io.github.kafkak8s.chart.switches.OfferedValues;
 import io.github.kafkak8s.model.KafkaCluster;
 import io.github.kafkak8s.resources.ClusterResources;
 import java.util.SortedMap;
@@ -31,7 +31,7 @@ public class ChartBenchmark {
     /** Rendering some two hundred models, and explaining the differences. */
     @Benchmark
     public SortedMap<String, String> discovery() {
-        return ChartTemplates.of(cluster, ChartValues.of(cluster), ClusterResources::of);
+        return ChartTemplates.of(cluster, OfferedValues.of(cluster), ClusterResources::of);
     }
 
     @Benchmark

@@ -1,9 +1,10 @@
 package io.github.kafkak8s.chart;
 
 import io.github.kafkak8s.chart.frame.ChartFrame;
+import io.github.kafkak8s.chart.switches.OfferedValues;
+import io.github.kafkak8s.chart.switches.Switches;
 import io.github.kafkak8s.chart.template.Unexplained;
 import io.github.kafkak8s.chart.values.ChartValue;
-import io.github.kafkak8s.chart.values.ChartValues;
 import io.github.kafkak8s.chart.values.KnownValues;
 import io.github.kafkak8s.chart.values.ValuesSchema;
 import io.github.kafkak8s.config.ProgramJar;
@@ -29,8 +30,8 @@ public final class Chart {
      */
     public static SortedMap<String, String> of(
             KafkaCluster cluster, ChartInfo info, Function<KafkaCluster, ResourceSet> resources) {
-        List<ChartValue> values = ChartValues.all(cluster);
-        SortedMap<String, String> bodies = ChartTemplates.of(cluster, ChartValues.of(cluster), resources);
+        List<ChartValue> values = OfferedValues.all(cluster);
+        SortedMap<String, String> bodies = ChartTemplates.of(cluster, OfferedValues.of(cluster), resources);
         SortedMap<String, String> files = new TreeMap<>(bodies);
         files.putAll(new ChartFrame(cluster, info, values, bodies).files());
         for (ProgramJar program : ProgramJar.values()) {
@@ -40,7 +41,7 @@ public final class Chart {
             }
         }
         files.put("values.schema.json", ValuesSchema.of(values));
-        files.put(KnownValues.FILE, new KnownValues(values).text(cluster));
+        files.put(KnownValues.FILE, new KnownValues(values).text(cluster, new Switches(cluster).fixedValues()));
         return files;
     }
 }

@@ -5,8 +5,8 @@ import io.github.kafkak8s.chart.discovery.Derived.Use;
 import io.github.kafkak8s.chart.frame.FrameListeners;
 import io.github.kafkak8s.chart.frame.HelmExpressions;
 import io.github.kafkak8s.chart.template.Type;
+import io.github.kafkak8s.chart.values.SecurityValues;
 import io.github.kafkak8s.containers.MeshProxy;
-import io.github.kafkak8s.containers.ProvisioningPods;
 import io.github.kafkak8s.layout.Layout;
 import io.github.kafkak8s.layout.Names;
 import io.github.kafkak8s.layout.Outside;
@@ -19,7 +19,6 @@ import io.github.kafkak8s.resources.pod.SupportPod;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Function;
 
 /** What addresses and certificates of listeners derive from several values. */
 final class DerivedListeners {
@@ -91,20 +90,10 @@ final class DerivedListeners {
             }
         }
         if (layout.generatesCertificates() && owners.contains(TlsSecret.CLUSTER)) {
-            rows.add(otherHosts(addresses -> "include \"" + prefix + ".hosts.cluster\" (list $ " + addresses + ")"));
+            rows.add(SecurityValues.otherHosts(
+                    addresses -> "include \"" + prefix + ".hosts.cluster\" (list $ " + addresses + ")"));
         }
         return rows;
-    }
-
-    /** @param outside the template with either the IP addresses or the names for clients outside */
-    static Derived<KafkaCluster> otherHosts(Function<Boolean, String> outside) {
-        return new Derived<>(
-                "concat (list \"localhost\") (" + outside.apply(false) + " | fromJsonArray) (" + outside.apply(true)
-                        + " | fromJsonArray) | join \" \"",
-                "hosts of the generated certificate",
-                Type.TEXT,
-                Use.CONTENT,
-                cluster -> ProvisioningPods.otherHosts(Layout.of(cluster)));
     }
 
     private static Access.NodePorts ports(KafkaCluster changed, Listener listener) {

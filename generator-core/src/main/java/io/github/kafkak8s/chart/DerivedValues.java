@@ -5,6 +5,8 @@ import io.github.kafkak8s.chart.discovery.Derived.Use;
 import io.github.kafkak8s.chart.discovery.Named;
 import io.github.kafkak8s.chart.frame.HelmExpressions;
 import io.github.kafkak8s.chart.frame.OmittedKeys;
+import io.github.kafkak8s.chart.switches.OfferedValues;
+import io.github.kafkak8s.chart.switches.Switches;
 import io.github.kafkak8s.chart.template.Type;
 import io.github.kafkak8s.chart.values.ChartValues;
 import io.github.kafkak8s.chart.values.GlobalValues;
@@ -29,7 +31,6 @@ import io.github.kafkak8s.model.KafkaCluster;
 import io.github.kafkak8s.model.companion.Companion;
 import io.github.kafkak8s.model.pod.Image;
 import io.github.kafkak8s.resources.pod.PodSpecs;
-import io.github.kafkak8s.rewrite.Switched;
 import io.github.kafkak8s.yaml.Yaml;
 import java.util.ArrayList;
 import java.util.List;
@@ -56,6 +57,7 @@ final class DerivedValues {
             "stop.sh",
             "zoo.cfg");
 
+    private final Switches switches;
     private final KafkaCluster base;
     private final Layout layout;
     private final HelmExpressions helm;
@@ -66,9 +68,10 @@ final class DerivedValues {
 
     /** @param prefix of the names of the chart's named templates */
     DerivedValues(KafkaCluster described, String prefix, ChartDocuments documents) {
-        this.base = Switched.fully(described);
+        this.switches = new Switches(described);
+        this.base = switches.fully();
         this.layout = Layout.of(base);
-        this.helm = new HelmExpressions(layout, ChartValues.of(described), "$");
+        this.helm = new HelmExpressions(layout, OfferedValues.of(described), "$");
         this.prefix = prefix;
         this.documents = documents;
     }
@@ -103,7 +106,7 @@ final class DerivedValues {
         rows.addAll(DerivedMonitoring.rows(layout, helm, prefix));
         rows.addAll(DerivedListeners.rows(layout, helm, prefix));
         rows.addAll(DerivedUsers.rows(layout, helm, prefix));
-        rows.addAll(DerivedSwitches.rows(helm, prefix));
+        rows.addAll(switches.derived(prefix));
         replication();
         settings(".settings", EffectiveConfig::ofBrokers, ServerProperties.PLACED);
         OmittedKeys.of(base)

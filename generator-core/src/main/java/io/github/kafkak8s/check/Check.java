@@ -42,10 +42,11 @@ import io.github.kafkak8s.check.storage.VolumeRules;
 import io.github.kafkak8s.layout.Layout;
 import io.github.kafkak8s.layout.PodSet;
 import io.github.kafkak8s.model.KafkaCluster;
+import io.github.kafkak8s.records.Copy;
 import java.util.List;
 import java.util.function.BiConsumer;
 
-/** All rules. */
+/** All rules for a description. The rules of its chart switches need the chart's code, so {@code ChartSwitchRules} adds them. */
 public final class Check {
     private static final List<BiConsumer<Layout, Problems>> RULES = List.of(
             NameRules::check,
@@ -86,8 +87,7 @@ public final class Check {
             ofPods(ContainerRules::check),
             CompanionRules::check,
             ofPods(MountRules::check),
-            ofPods(PodRules::check),
-            ChartSwitchRules::check);
+            ofPods(PodRules::check));
 
     private Check() {}
 
@@ -102,14 +102,19 @@ public final class Check {
                 layout.allBrokers().forEach(podSet -> rule.accept(podSet, problems.at(podSet.path())));
     }
 
-    /** Every problem of a description, always in the same order; empty if it can be rendered. */
+    /** Every problem of a description, except for those of its chart switches, always in the same order. */
     public static List<Problem> problems(KafkaCluster cluster) {
-        return check(cluster).found();
+        return check(cluster, RULES).found();
+    }
+
+    /** The same with one more rule, which runs last. */
+    public static List<Problem> problems(KafkaCluster cluster, BiConsumer<Layout, Problems> last) {
+        return check(cluster, Copy.plus(RULES, last)).found();
     }
 
     /** What works, and is probably not what somebody wants; in the same order. */
     public static List<Problem> advice(KafkaCluster cluster) {
-        return check(cluster).advice();
+        return check(cluster, RULES).advice();
     }
 
     /** What is easy to decide before a cluster has records, and probably not decided yet. */
@@ -117,12 +122,12 @@ public final class Check {
         return FillingDisks.advice(Layout.of(cluster));
     }
 
-    private static Problems check(KafkaCluster cluster) {
+    private static Problems check(KafkaCluster cluster, List<BiConsumer<Layout, Problems>> rules) {
         Problems problems = new Problems();
         NullRules.check(cluster, problems);
         if (problems.found().isEmpty()) {
             Layout layout = Layout.of(cluster);
-            RULES.forEach(rule -> rule.accept(layout, problems));
+            rules.forEach(rule -> rule.accept(layout, problems));
         }
         return problems;
     }

@@ -24,7 +24,7 @@ public final class RegistryMirror {
     }
 
     /** One image as it is called in the mirror of a description. */
-    static Image applied(KafkaCluster cluster, Image image) {
+    public static Image applied(KafkaCluster cluster, Image image) {
         return cluster.pods()
                 .registryMirror()
                 .map(mirror -> image.reference(target(mirror, image.reference())))

@@ -1,9 +1,9 @@
 package io.github.kafkak8s.chart;
 
 import io.github.kafkak8s.chart.discovery.Lens;
+import io.github.kafkak8s.chart.switches.OfferedValues;
 import io.github.kafkak8s.chart.template.Type;
 import io.github.kafkak8s.chart.values.ChartValue;
-import io.github.kafkak8s.chart.values.ChartValues;
 import io.github.kafkak8s.model.ChartSwitch;
 import io.github.kafkak8s.model.KafkaCluster;
 import io.github.kafkak8s.model.Namespace;
@@ -41,7 +41,7 @@ record Combination(
 
     static Combination defaults(KafkaCluster base) {
         return new Combination(
-                base, ChartValues.of(base), base.name(), base.namespace().name(), Map.of());
+                base, OfferedValues.of(base), base.name(), base.namespace().name(), Map.of());
     }
 
     Combination with(ChartValue value, Object setting) {

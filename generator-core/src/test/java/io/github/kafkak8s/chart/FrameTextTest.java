@@ -3,7 +3,7 @@ package io.github.kafkak8s.chart;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.kafkak8s.chart.frame.ChartFrame;
-import io.github.kafkak8s.chart.values.ChartValues;
+import io.github.kafkak8s.chart.switches.OfferedValues;
 import io.github.kafkak8s.model.Brokers;
 import io.github.kafkak8s.model.KRaft;
 import io.github.kafkak8s.model.KafkaCluster;
@@ -127,6 +127,6 @@ class FrameTextTest {
     }
 
     private static Map<String, String> files(KafkaCluster cluster) {
-        return new ChartFrame(cluster, ChartFolder.INFO, ChartValues.all(cluster), new TreeMap<>()).files();
+        return new ChartFrame(cluster, ChartFolder.INFO, OfferedValues.all(cluster), new TreeMap<>()).files();
     }
 }

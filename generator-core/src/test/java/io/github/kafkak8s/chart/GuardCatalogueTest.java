@@ -14,7 +14,7 @@ import io.github.kafkak8s.changes.running.RunningCluster;
 import io.github.kafkak8s.chart.frame.ChartFrame;
 import io.github.kafkak8s.chart.frame.FrameUpgrades;
 import io.github.kafkak8s.chart.frame.HelmExpressions;
-import io.github.kafkak8s.chart.values.ChartValues;
+import io.github.kafkak8s.chart.switches.OfferedValues;
 import io.github.kafkak8s.chart.values.trees.Trees;
 import io.github.kafkak8s.layout.Layout;
 import io.github.kafkak8s.model.Brokers;
@@ -362,7 +362,8 @@ class GuardCatalogueTest {
         for (Change change : changes) {
             Layout layout = Layout.of(change.after());
             byGuard.computeIfAbsent(
-                            FrameUpgrades.of(layout, new HelmExpressions(layout, List.of(), "$")), guard -> new ArrayList<>())
+                            FrameUpgrades.of(layout, new HelmExpressions(layout, List.of(), "$")),
+                            guard -> new ArrayList<>())
                     .add(change);
         }
         Map<String, Set<String>> refused = new TreeMap<>();
@@ -377,7 +378,7 @@ class GuardCatalogueTest {
         // The chart around this guard has no values for switches.
         KafkaCluster named = cluster.name("payments").chartSwitches(new ChartSwitch[0]);
         Map<String, String> files =
-                new ChartFrame(named, ChartFolder.INFO, ChartValues.all(named), new TreeMap<>()).files();
+                new ChartFrame(named, ChartFolder.INFO, OfferedValues.all(named), new TreeMap<>()).files();
         files.keySet().removeIf(name -> !name.matches("templates/_(changes|clients|older-releases)[.]tpl"));
         return files;
     }

@@ -2,6 +2,7 @@ package io.github.kafkak8s.chart;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.kafkak8s.chart.switches.OfferedValues;
 import io.github.kafkak8s.chart.values.ChartValue;
 import io.github.kafkak8s.chart.values.ChartValues;
 import io.github.kafkak8s.model.Brokers;
@@ -47,7 +48,7 @@ class MoreProbesTest {
     void moreProbesDoNotChangeTheChart(String base) {
         KafkaCluster cluster = ChartBases.all().get(base);
 
-        List<ChartValue> values = ChartValues.of(cluster);
+        List<ChartValue> values = OfferedValues.of(cluster);
         var more = ChartTemplates.of(cluster, documents(base), ChartValues.lenses(cluster, values), COMBINATIONS);
 
         assertThat(UnifiedDiff.of(ChartTemplates.of(cluster, values, ChartBases.resources(base)), more))
@@ -61,7 +62,7 @@ class MoreProbesTest {
         KafkaCluster cluster = ChartBases.all().get(base);
         Set<KafkaCluster> rendered = new HashSet<>();
 
-        ChartTemplates.of(cluster, ChartValues.of(cluster), model -> {
+        ChartTemplates.of(cluster, OfferedValues.of(cluster), model -> {
             rendered.add(model);
             return ChartBases.resources(base).apply(model);
         });
@@ -85,7 +86,7 @@ class MoreProbesTest {
                 .annotation("d", "x")
                 .label("b", "x");
 
-        assertThat(ChartTemplates.of(cluster, ChartValues.of(cluster), ClusterResources::of)
+        assertThat(ChartTemplates.of(cluster, OfferedValues.of(cluster), ClusterResources::of)
                         .get("templates/controller/statefulset.yaml"))
                 .contains("include \"kafka-k8s.my.storageClass\" (list . .Values.controller.storage)");
     }

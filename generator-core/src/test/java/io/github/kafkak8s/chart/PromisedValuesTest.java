@@ -2,8 +2,8 @@ package io.github.kafkak8s.chart;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.kafkak8s.chart.switches.OfferedValues;
 import io.github.kafkak8s.chart.values.ChartValue;
-import io.github.kafkak8s.chart.values.ChartValues;
 import io.github.kafkak8s.chart.values.KnownValues;
 import io.github.kafkak8s.golden.Refresh;
 import io.github.kafkak8s.golden.Samples;
@@ -63,7 +63,7 @@ class PromisedValuesTest {
         Set<String> bases = new LinkedHashSet<>(List.of("kraft-production", "zookeeper-production"));
         bases.addAll(ChartBases.all().keySet());
         for (String base : bases) {
-            ChartValues.all(ChartBases.all().get(base)).stream()
+            OfferedValues.all(ChartBases.all().get(base)).stream()
                     .filter(value -> known.add(general(value.path())))
                     .forEach(value -> missing.add(base + " " + value.path() + " " + standard(value)));
         }
@@ -79,7 +79,7 @@ class PromisedValuesTest {
 
     /** The default of today, also by an older name; empty if there is no such value. */
     private static String now(String base, String path) {
-        List<ChartValue> values = ChartValues.all(ChartBases.all().get(base));
+        List<ChartValue> values = OfferedValues.all(ChartBases.all().get(base));
         List<String> renamed = new KnownValues(values).renamed().getOrDefault(path, List.of(path));
         String today = renamed.get(0);
         return values.stream()

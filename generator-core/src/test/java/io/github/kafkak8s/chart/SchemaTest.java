@@ -3,8 +3,8 @@ package io.github.kafkak8s.chart;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.github.kafkak8s.chart.switches.OfferedValues;
 import io.github.kafkak8s.chart.values.ChartValue;
-import io.github.kafkak8s.chart.values.ChartValues;
 import io.github.kafkak8s.yaml.Yaml;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -161,7 +161,7 @@ class SchemaTest {
     void aMisspelledKeyIsRefusedInEverySection(String base) throws IOException {
         ChartFolder chart = ChartFolder.of(base, folder).onlySchema();
         Set<String> sections = new TreeSet<>();
-        for (ChartValue value : ChartValues.of(ChartBases.all().get(base))) {
+        for (ChartValue value : OfferedValues.of(ChartBases.all().get(base))) {
             for (int dot = value.path().indexOf('.');
                     dot > 0;
                     dot = value.path().indexOf('.', dot + 1)) {
@@ -198,7 +198,7 @@ class SchemaTest {
     @MethodSource("bases")
     void nullIsEmpty(String base) throws IOException {
         ChartFolder chart = ChartFolder.of(base, folder);
-        for (ChartValue value : ChartValues.of(ChartBases.all().get(base))) {
+        for (ChartValue value : OfferedValues.of(ChartBases.all().get(base))) {
             Object empty = switch (value.lens().type()) {
                 case MAP -> Map.of();
                 case LIST, TREES -> List.of();
@@ -245,7 +245,7 @@ class SchemaTest {
     @MethodSource("bases")
     void everySettingToCompareWithIsAllowed(String base) throws IOException {
         ChartFolder chart = ChartFolder.of(base, folder).onlySchema();
-        List<ChartValue> values = ChartValues.of(ChartBases.all().get(base));
+        List<ChartValue> values = OfferedValues.of(ChartBases.all().get(base));
         int most = values.stream()
                 .mapToInt(value -> FreshSettings.of(value).size())
                 .max()

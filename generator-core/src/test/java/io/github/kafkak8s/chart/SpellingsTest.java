@@ -2,9 +2,9 @@ package io.github.kafkak8s.chart;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.kafkak8s.chart.switches.OfferedValues;
 import io.github.kafkak8s.chart.template.Type;
 import io.github.kafkak8s.chart.values.ChartValue;
-import io.github.kafkak8s.chart.values.ChartValues;
 import io.github.kafkak8s.yaml.Yaml;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -60,7 +60,7 @@ class SpellingsTest {
     void allFlagsAndNumbersCanBeTexts(String base) throws IOException {
         ChartFolder chart = ChartFolder.of(base, folder);
         Map<String, Object> texts = new HashMap<>();
-        for (ChartValue value : ChartValues.all(ChartBases.all().get(base))) {
+        for (ChartValue value : OfferedValues.all(ChartBases.all().get(base))) {
             if (Set.of(Type.FLAG, Type.INTEGER).contains(value.lens().type())) {
                 Combination.put(texts, value.path(), value.lens().standard().toString());
             }

@@ -2,8 +2,8 @@ package io.github.kafkak8s.chart;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.kafkak8s.chart.switches.OfferedValues;
 import io.github.kafkak8s.chart.values.ChartValue;
-import io.github.kafkak8s.chart.values.ChartValues;
 import io.github.kafkak8s.model.KafkaCluster;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -83,7 +83,7 @@ class StorageChartTest {
     }
 
     private static List<String> paths(String base) {
-        return ChartValues.of(base(base)).stream().map(ChartValue::path).toList();
+        return OfferedValues.of(base(base)).stream().map(ChartValue::path).toList();
     }
 
     private static ChartValue value(Combination combination, String path) {

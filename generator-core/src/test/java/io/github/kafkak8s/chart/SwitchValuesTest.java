@@ -2,6 +2,7 @@ package io.github.kafkak8s.chart;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.kafkak8s.chart.switches.OfferedValues;
 import io.github.kafkak8s.chart.values.ChartValues;
 import io.github.kafkak8s.model.Brokers;
 import io.github.kafkak8s.model.ChartSwitch;
@@ -195,7 +196,7 @@ class SwitchValuesTest {
 
     @Test
     void chartsWithoutSwitchesKeepWhatTheirDescriptionFixed() {
-        assertThat(ChartValues.paths(ChartValues.all(ChartBases.all().get("laptop"))))
+        assertThat(ChartValues.paths(OfferedValues.all(ChartBases.all().get("laptop"))))
                 .doesNotContain(
                         "tls.enabled",
                         "controller.enabled",

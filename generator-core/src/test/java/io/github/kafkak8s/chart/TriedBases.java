@@ -1,7 +1,7 @@
 package io.github.kafkak8s.chart;
 
+import io.github.kafkak8s.chart.switches.OfferedValues;
 import io.github.kafkak8s.chart.values.ChartValue;
-import io.github.kafkak8s.chart.values.ChartValues;
 import io.github.kafkak8s.model.KafkaCluster;
 import io.github.kafkak8s.yaml.Yaml;
 import java.util.Comparator;
@@ -54,7 +54,7 @@ final class TriedBases {
     private static Set<String> features(String name, KafkaCluster cluster) {
         Stream<String> lines = ChartBases.resources(name).apply(cluster).objects().stream()
                 .flatMap(object -> Yaml.write(object).lines().map(line -> object.getKind() + line));
-        Stream<String> values = ChartValues.of(cluster).stream().map(ChartValue::path);
+        Stream<String> values = OfferedValues.of(cluster).stream().map(ChartValue::path);
         return Stream.concat(lines, values)
                 .map(line -> VALUE.matcher(line.replace(cluster.name(), "")).replaceAll("$1"))
                 .collect(Collectors.toSet());

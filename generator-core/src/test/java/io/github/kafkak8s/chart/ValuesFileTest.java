@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.github.kafkak8s.Generator;
+import io.github.kafkak8s.chart.switches.OfferedValues;
 import io.github.kafkak8s.chart.values.ChartValue;
-import io.github.kafkak8s.chart.values.ChartValues;
 import io.github.kafkak8s.model.KafkaCluster;
 import io.github.kafkak8s.model.listener.Listener;
 import io.github.kafkak8s.yaml.Yaml;
@@ -62,7 +62,7 @@ class ValuesFileTest {
     @ParameterizedTest
     @MethodSource("bases")
     void everyValueIsDocumented(String base) {
-        List<ChartValue> values = ChartValues.all(ChartBases.all().get(base));
+        List<ChartValue> values = OfferedValues.all(ChartBases.all().get(base));
         String readme = ChartFolder.files(base).get("README.md");
         Object file = Yaml.readAll(ChartFolder.files(base).get("values.yaml")).get(0);
 

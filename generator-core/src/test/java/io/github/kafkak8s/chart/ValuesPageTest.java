@@ -3,8 +3,8 @@ package io.github.kafkak8s.chart;
 import static java.util.function.Predicate.not;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.kafkak8s.chart.switches.OfferedValues;
 import io.github.kafkak8s.chart.values.ChartValue;
-import io.github.kafkak8s.chart.values.ChartValues;
 import io.github.kafkak8s.chart.values.KnownValues;
 import io.github.kafkak8s.chart.values.ValuesSchema;
 import io.github.kafkak8s.golden.Refresh;
@@ -55,7 +55,7 @@ class ValuesPageTest {
     }
 
     private void add(KafkaCluster cluster) {
-        List<ChartValue> all = ChartValues.all(cluster);
+        List<ChartValue> all = OfferedValues.all(cluster);
         if (all.stream().anyMatch(value -> !values.containsKey(general(value.path())))) {
             charts.add(all);
         }
@@ -173,7 +173,7 @@ class ValuesPageTest {
     private static SortedMap<String, List<String>> olderNames() {
         SortedMap<String, List<String>> names = new TreeMap<>();
         for (String base : List.of("kraft-production", "zookeeper-production")) {
-            names.putAll(new KnownValues(ChartValues.all(ChartBases.all().get(base))).renamed());
+            names.putAll(new KnownValues(OfferedValues.all(ChartBases.all().get(base))).renamed());
         }
         return names;
     }

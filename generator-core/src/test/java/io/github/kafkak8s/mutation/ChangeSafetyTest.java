@@ -12,7 +12,7 @@ import io.github.kafkak8s.changes.finding.Refusal;
 import io.github.kafkak8s.changes.running.RenderedObjects;
 import io.github.kafkak8s.changes.running.RunningCluster;
 import io.github.kafkak8s.chart.Thorough;
-import io.github.kafkak8s.check.Check;
+import io.github.kafkak8s.chart.switches.ChartSwitchRules;
 import io.github.kafkak8s.facts.Harm;
 import io.github.kafkak8s.layout.Labels;
 import io.github.kafkak8s.model.KafkaCluster;
@@ -71,7 +71,7 @@ class ChangeSafetyTest {
                 for (Object mutant : mutated.getValue()) {
                     KafkaCluster changed = (KafkaCluster) mutant;
                     if (!Thorough.triesAt(places.getOrDefault(mutated.getKey(), 0) + 1)
-                            || !Check.problems(changed).isEmpty()) {
+                            || !ChartSwitchRules.allProblems(changed).isEmpty()) {
                         continue;
                     }
                     places.merge(mutated.getKey(), 1, Integer::sum);

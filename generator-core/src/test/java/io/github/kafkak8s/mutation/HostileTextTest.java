@@ -6,6 +6,7 @@ import com.tngtech.archunit.core.domain.JavaMember;
 import io.github.kafkak8s.Generator;
 import io.github.kafkak8s.chart.HostileTexts;
 import io.github.kafkak8s.chart.Thorough;
+import io.github.kafkak8s.chart.switches.ChartSwitchRules;
 import io.github.kafkak8s.check.Check;
 import io.github.kafkak8s.check.Problem;
 import io.github.kafkak8s.model.KafkaCluster;
@@ -115,7 +116,7 @@ class HostileTextTest {
     private static Optional<String> harmless(FreeText text) {
         return HARMLESS.stream()
                 .filter(one -> cluster(text, one)
-                        .filter(cluster -> Check.problems(cluster).isEmpty())
+                        .filter(cluster -> ChartSwitchRules.allProblems(cluster).isEmpty())
                         .isPresent())
                 .findFirst();
     }

@@ -1,7 +1,7 @@
 package io.github.kafkak8s.mutation;
 
 import io.github.kafkak8s.chart.Thorough;
-import io.github.kafkak8s.check.Check;
+import io.github.kafkak8s.chart.switches.ChartSwitchRules;
 import io.github.kafkak8s.golden.Samples;
 import io.github.kafkak8s.model.Coordination;
 import io.github.kafkak8s.model.KRaft;
@@ -39,7 +39,7 @@ public final class Mutants {
         bases().forEach((name, base) -> of(base).forEach((component, mutants) -> {
             for (int i = 0; i < mutants.size(); i++) {
                 KafkaCluster mutant = (KafkaCluster) mutants.get(i);
-                if (Check.problems(mutant).isEmpty()
+                if (ChartSwitchRules.allProblems(mutant).isEmpty()
                         && Thorough.triesAt(places.merge(component + i, 1, Integer::sum))) {
                     String change = component + " " + i + " of " + name;
                     pairs.put(change, new Pair(base, mutant));

@@ -11,7 +11,7 @@ import io.github.kafkak8s.chart.ListenerBases;
 import io.github.kafkak8s.chart.MonitoringBases;
 import io.github.kafkak8s.chart.Thorough;
 import io.github.kafkak8s.chart.TopicBases;
-import io.github.kafkak8s.check.Check;
+import io.github.kafkak8s.chart.switches.ChartSwitchRules;
 import io.github.kafkak8s.model.Brokers;
 import io.github.kafkak8s.model.KRaft;
 import io.github.kafkak8s.model.KafkaCluster;
@@ -123,7 +123,9 @@ class MutationTest {
         int mutants = 0;
         Map<String, Integer> places = new HashMap<>();
         for (Map.Entry<String, KafkaCluster> base : bases().entrySet()) {
-            assertThat(Check.problems(base.getValue())).as(base.getKey()).isEmpty();
+            assertThat(ChartSwitchRules.allProblems(base.getValue()))
+                    .as(base.getKey())
+                    .isEmpty();
             var objects = ClusterResources.of(base.getValue()).objects();
             var before = Generator.manifests(base.getValue());
             for (Map.Entry<String, List<Object>> mutated :
@@ -141,7 +143,7 @@ class MutationTest {
                                     .supportPods()
                                     .equals(base.getValue().pods().supportPods())
                             || !Thorough.triesAt(places.getOrDefault(change, 0) + 1)
-                            || !Check.problems(cluster).isEmpty()) {
+                            || !ChartSwitchRules.allProblems(cluster).isEmpty()) {
                         continue;
                     }
                     places.merge(change, 1, Integer::sum);

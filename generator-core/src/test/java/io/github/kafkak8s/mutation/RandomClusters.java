@@ -2,7 +2,7 @@ package io.github.kafkak8s.mutation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.kafkak8s.check.Check;
+import io.github.kafkak8s.chart.switches.ChartSwitchRules;
 import io.github.kafkak8s.check.Problem;
 import io.github.kafkak8s.model.KafkaCluster;
 import java.util.ArrayList;
@@ -78,7 +78,7 @@ public final class RandomClusters {
     }
 
     private static boolean isValid(KafkaCluster cluster) {
-        List<Problem> problems = Check.problems(cluster);
+        List<Problem> problems = ChartSwitchRules.allProblems(cluster);
         assertThat(problems).doesNotHaveDuplicates().allSatisfy(problem -> {
             assertThat(problem.path()).matches(HostileTextTest::isPath);
             assertThat(problem.message()).matches(FIX);

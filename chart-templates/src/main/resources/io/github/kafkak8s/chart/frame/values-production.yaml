@@ -22,40 +22,7 @@ rebalancing: 50Mi
 [% endif %]
 config:
   auto.create.topics.enable: false
-[% if helm.isSwitch("controller.enabled") %]
-
-# With dedicated controllers, you can add and remove brokers later. You cannot turn them on after the installation.
-controller:
-  enabled: true
-  resources:
-    requests:
-      cpu: 500m
-    limits:
-      memory: 1Gi
-  storage:
-    size: 10Gi
-  podAntiAffinity: required
-[% endif %]
-[% if helm.isSwitch("tls.enabled") %]
-
-# Unless you trust the network, turn on TLS and logins now. A later change needs a short break.
-# tls:
-#   enabled: true
-#   issuer: kafka-ca
-# topics:
-#   - {name: orders, partitions: 6}
-# users:
-#   - {name: shop, produces: [orders]}
-[% endif %]
-[% if helm.isSwitch("metrics.enabled") %]
-
-# The PodMonitor and the alerts need the Prometheus operator.
-# metrics:
-#   enabled: true
-#   podMonitor: {enabled: true}
-#   prometheusRule: {enabled: true}
-#   dashboard: {enabled: true}
-[% endif %]
+[% include "switches/production" %]
 [% if helm.isValue("listeners.client.peers") %]
 
 # By default, only pods in the release's namespace may connect. To also allow the namespace shop:

@@ -5,17 +5,12 @@ import com.hubspot.jinjava.JinjavaConfig;
 import com.hubspot.jinjava.interpret.RenderResult;
 import com.hubspot.jinjava.lib.fn.ELFunctionDefinition;
 import com.hubspot.jinjava.tree.parse.StringTokenScannerSymbols;
+import io.github.kafkak8s.chart.switches.Switches;
 import io.github.kafkak8s.chart.values.ChartValue;
-import io.github.kafkak8s.chart.values.ChartValues;
 import io.github.kafkak8s.check.Check;
 import io.github.kafkak8s.layout.Sha256;
-import io.github.kafkak8s.model.ChartSwitch;
 import io.github.kafkak8s.model.KafkaCluster;
 import io.github.kafkak8s.yaml.Yaml;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -25,7 +20,7 @@ import java.util.stream.Stream;
 /** The files of a chart that do not follow from objects: Chart.yaml, values.yaml, helpers, checks, notes and README.md. They are JinJava templates. */
 public final class ChartFrame {
     /** The named templates come first, since checks.yaml contains their digest. */
-    private static final List<String> FILES = List.of(
+    static final List<String> FILES = List.of(
             "templates/_addresses.tpl",
             "templates/_advice.tpl",
             "templates/_affinity.tpl",
@@ -65,6 +60,7 @@ public final class ChartFrame {
     private final Map<String, Object> context;
 
     private final SortedMap<String, String> bodies;
+    private final Switches switches;
 
     /**
      * The files for a description.
@@ -74,10 +70,11 @@ public final class ChartFrame {
      */
     public ChartFrame(KafkaCluster cluster, Object info, List<ChartValue> values, SortedMap<String, String> bodies) {
         this.bodies = bodies;
+        this.switches = new Switches(cluster);
         this.described = new FrameContext(cluster, values).map();
         described.put("info", info);
         described.put("longestName", longestName(cluster));
-        described.put("valuesFile", ValuesFile.of(values, ChartValues.sections(cluster)));
+        described.put("valuesFile", ValuesFile.of(values, switches.sections()));
         described.put("table", ValuesFile.table(values));
         this.context =
                 cluster.chartSwitches().isEmpty() ? described : FrameSwitches.context(cluster, values, described);
@@ -95,8 +92,7 @@ public final class ChartFrame {
     private static int longestName(KafkaCluster cluster) {
         int longest = LONGEST_RELEASE;
         // The templates check the names that switches add.
-        KafkaCluster plain = cluster.chartSwitches(new ChartSwitch[0]);
-        while (longest > 1 && !Check.problems(plain.name("a".repeat(longest))).isEmpty()) {
+        while (longest > 1 && !Check.problems(cluster.name("a".repeat(longest))).isEmpty()) {
             longest--;
         }
         return longest;
@@ -120,6 +116,8 @@ public final class ChartFrame {
                 .build());
         jinjava.getGlobalContext()
                 .registerFunction(new ELFunctionDefinition("", "yaml", Yaml.class, "scalar", Object.class));
+        SwitchTemplates parts = new SwitchTemplates(switches.names());
+        jinjava.setResourceLocator((name, charset, interpreter) -> parts.included(name));
         Map<String, String> files = new TreeMap<>();
         for (String name : FILES) {
             if (name.equals("templates/checks.yaml")) {
@@ -143,18 +141,10 @@ public final class ChartFrame {
 
     private String render(Jinjava jinjava, String name) {
         RenderResult result =
-                jinjava.renderForResult(template(name), name.startsWith("templates/") ? context : described);
+                jinjava.renderForResult(FrameSource.read(name), name.startsWith("templates/") ? context : described);
         if (!result.getErrors().isEmpty()) {
             throw new IllegalStateException("the chart's frame, " + name + ": " + result.getErrors());
         }
         return result.getOutput();
-    }
-
-    private static String template(String name) {
-        try (InputStream template = ChartFrame.class.getResourceAsStream(name)) {
-            return new String(template.readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 }

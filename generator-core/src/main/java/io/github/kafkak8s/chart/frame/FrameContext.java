@@ -26,7 +26,6 @@ import io.github.kafkak8s.model.companion.Monitoring.Discovery;
 import io.github.kafkak8s.model.placement.Placement;
 import io.github.kafkak8s.model.pod.Additions;
 import io.github.kafkak8s.model.pod.KafkaScripts;
-import io.github.kafkak8s.rewrite.Switched;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -204,7 +203,7 @@ final class FrameContext {
         boolean canBeSmall = cluster.brokerPools().isEmpty()
                 && !Racks.isZone(layout.brokers())
                 && DataVolume.of(cluster).stream().noneMatch(DataVolume::isStatic);
-        context.put("isSmall", Switched.isSmall(cluster));
+        context.put("isSmall", ChartValues.isSmall(cluster));
         context.put("small", canBeSmall ? ValuesFile.small(values) : List.of());
     }
 

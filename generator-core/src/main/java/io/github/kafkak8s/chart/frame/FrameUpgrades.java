@@ -1,5 +1,6 @@
 package io.github.kafkak8s.chart.frame;
 
+import io.github.kafkak8s.chart.switches.Switches;
 import io.github.kafkak8s.layout.DataVolume;
 import io.github.kafkak8s.layout.Layout;
 import io.github.kafkak8s.model.storage.ClaimRetention;
@@ -27,8 +28,7 @@ public record FrameUpgrades(
     /** The comparisons for a description whose chart has these values. */
     public static FrameUpgrades of(Layout layout, HelmExpressions helm) {
         return new FrameUpgrades(
-                Stream.of("controller.enabled", "externalAccess.enabled", "storage.persistent", "tls.enabled")
-                        .anyMatch(helm::isValue),
+                new Switches(layout.cluster()).areGuarded(),
                 DataVolume.of(layout.cluster()).stream().anyMatch(DataVolume::isStatic),
                 layout.zooKeeper().isPresent(),
                 layout.externalZooKeeper().isPresent(),

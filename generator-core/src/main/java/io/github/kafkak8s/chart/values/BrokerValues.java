@@ -11,7 +11,6 @@ import io.github.kafkak8s.layout.NodeIds;
 import io.github.kafkak8s.layout.Outside;
 import io.github.kafkak8s.layout.StopDelay;
 import io.github.kafkak8s.model.Brokers;
-import io.github.kafkak8s.model.ChartSwitch;
 import io.github.kafkak8s.model.KafkaCluster;
 import io.github.kafkak8s.model.PodSettings;
 import io.github.kafkak8s.model.placement.Placement;
@@ -57,20 +56,15 @@ final class BrokerValues {
         }
         int ofPools = layout.brokerCount() - cluster.brokers().count();
         long most = Math.min(NodeIds.room(cluster), MOST - ofPools);
-        boolean mayBeCombined = cluster.chartSwitches().contains(ChartSwitch.CONTROLLERS);
         rows.at("replicaCount", "number of brokers")
                 .doc(
                         "Number of brokers" + (ofPools == 0 ? "" : ", not counting broker pools")
-                                + (mayBeCombined
-                                        ? ". Without controller.enabled, use 1, 3 or 5, and never change the number"
-                                        : "")
                                 + ". To move existing partitions to new brokers, set rebalancing. Before you remove"
                                 + " brokers, set leavingBrokers. The default replication factor depends on the number of brokers.")
                 .schema(Schemas.integer(1, most))
                 .probes(7L, 1L, 2L, 3L)
                 .integer(cluster.brokers().count(), brokers(Brokers::count));
-        (mayBeCombined ? rows.needing(ControllerValues.ENABLED) : rows)
-                .at("leavingBrokers", "brokers that leave")
+        rows.at("leavingBrokers", "brokers that leave")
                 .doc("Number of brokers to remove, counted from the last one. Set it together with rebalancing, and a"
                         + " Job moves their replicas to the other brokers. When the Job is complete, reduce replicaCount and set"
                         + " leavingBrokers back to 0.")

@@ -28,6 +28,23 @@ public record ChartValue(
         return lens.needs().map(helm -> helm.substring("$.Values.".length()));
     }
 
+    ChartValue needing(String needed) {
+        Lens<KafkaCluster> dependent = new Lens<>(
+                lens.helm(),
+                lens.says(),
+                lens.type(),
+                lens.standard(),
+                lens.set(),
+                lens.probes(),
+                lens.isSwitch(),
+                Optional.of("$.Values." + needed));
+        return new ChartValue(path, doc, schema, dependent, immutable, inFrame);
+    }
+
+    ChartValue doc(String sentences) {
+        return new ChartValue(path, sentences, schema, lens, immutable, inFrame);
+    }
+
     /** The last part of its path. */
     public String key() {
         return path.substring(path.lastIndexOf('.') + 1);

@@ -4,14 +4,13 @@ import io.github.kafkak8s.chart.discovery.Lens;
 import io.github.kafkak8s.chart.template.Type;
 import io.github.kafkak8s.layout.Layout;
 import io.github.kafkak8s.layout.PodSet;
-import io.github.kafkak8s.model.ChartSwitch;
 import io.github.kafkak8s.model.KafkaCluster;
 import io.github.kafkak8s.model.Namespace;
+import io.github.kafkak8s.model.SmallProfile;
 import io.github.kafkak8s.model.companion.Companion;
 import io.github.kafkak8s.model.listener.Listener;
 import io.github.kafkak8s.model.storage.ClaimRetention;
 import io.github.kafkak8s.model.storage.ClaimRetention.Policy;
-import io.github.kafkak8s.rewrite.Switched;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,19 +18,17 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Everything that a chart's user may set, in the order of values.yaml. What is not here is structural. */
+/** The ordinary values of a chart, in the order of values.yaml. Only the description can change an option that has no value. */
 public final class ChartValues {
     private ChartValues() {}
 
-    /** The rows of values.yaml that change a description. */
-    public static List<ChartValue> of(KafkaCluster cluster) {
-        return all(cluster).stream().filter(value -> !value.inFrame()).toList();
-    }
-
-    /** The rows of values.yaml that make sense for a description, and those that only the chart's frame reads. */
-    public static List<ChartValue> all(KafkaCluster described) {
-        KafkaCluster cluster = Switched.fully(described);
-        boolean offersControllers = cluster.chartSwitches().contains(ChartSwitch.CONTROLLERS);
+    /**
+     * The rows of values.yaml, before the switches change them.
+     *
+     * @param cluster the description with all pods and files that its switches can add
+     * @param widest the same, changed to accept each broker setting that some position of the switches accepts
+     */
+    public static Rows rows(KafkaCluster described, KafkaCluster cluster, KafkaCluster widest) {
         Rows rows = new Rows();
         ClusterValues all = new ClusterValues(rows, cluster);
         BrokerValues brokers = new BrokerValues(rows, cluster);
@@ -43,7 +40,7 @@ public final class ChartValues {
         ImageValues.addTo(rows, cluster, "image");
         all.finalizedVersion();
         all.pullSecrets();
-        all.configuration();
+        all.configuration(widest);
         all.topics();
         pods.resources();
         pods.storage();
@@ -52,10 +49,6 @@ public final class ChartValues {
         pods.placement();
         brokers.shutdown();
         brokers.environment();
-        if (offersControllers) {
-            // Before the values for all pods, which must find these pods.
-            ControllerValues.addTo(rows, cluster);
-        }
         allPods.serviceAccount();
         allPods.priority();
         allPods.openShift();
@@ -63,13 +56,12 @@ public final class ChartValues {
         all.networking();
         ListenerValues.addTo(rows, cluster);
         SecurityValues.addTo(rows, cluster);
-        ExternalAccessValues.addTo(rows, cluster);
         all.disruptionBudgets();
-        MonitoringValues.addTo(rows, described);
+        MonitoringValues.addTo(rows, described, cluster);
         CompanionValues.addTo(rows, cluster);
         ImageValues.addTo(rows, cluster, ImageValues.RACK);
         for (PodSet podSet : Layout.of(cluster).podSets()) {
-            if (podSet.kind() != PodSet.Kind.BROKER && !offersControllers) {
+            if (podSet.kind() != PodSet.Kind.BROKER) {
                 PodValues others = new PodValues(rows, cluster, podSet.kind());
                 ImageValues.addTo(rows, cluster, section(podSet.kind()) + "image");
                 others.resources();
@@ -80,7 +72,12 @@ public final class ChartValues {
         // The last to change a description, since they hold for what others set.
         GlobalValues.addTo(rows, cluster);
         all.extraObjects();
-        return rows.all();
+        return rows;
+    }
+
+    /** Whether the brokers have the size for a laptop. */
+    public static boolean isSmall(KafkaCluster cluster) {
+        return cluster.brokers().pods().resources().memory().compareTo(SmallProfile.MEMORY) <= 0;
     }
 
     /** What the paths of a pod set's own values begin with: nothing for brokers, whose values are at the top. */
@@ -123,10 +120,8 @@ public final class ChartValues {
         return lenses;
     }
 
-    /** What the sections of values.yaml are about. */
-    public static Map<String, String> sections(KafkaCluster described) {
-        KafkaCluster cluster = Switched.fully(described);
-        boolean offersTls = cluster.chartSwitches().contains(ChartSwitch.TLS);
+    /** The comments of the sections of values.yaml, by path. */
+    public static Map<String, String> sections(KafkaCluster cluster) {
         Map<String, String> sections = new LinkedHashMap<>();
         sections.put("image", "Image of Kafka.");
         sections.put("resources", "CPU and memory of each broker.");
@@ -140,14 +135,8 @@ public final class ChartValues {
         sections.put("networkPolicy", "NetworkPolicies. They work only if your network plugin enforces them.");
         sections.put("listeners", "Listeners that clients connect to.");
         for (Listener listener : Layout.of(cluster).clientListeners()) {
-            sections.put(
-                    "listeners." + listener.name(),
-                    "Port " + listener.port() + ", "
-                            + (offersTls ? "PLAINTEXT, or SASL_SSL with tls.enabled" : listener.protocol()) + ".");
+            sections.put("listeners." + listener.name(), "Port " + listener.port() + ", " + listener.protocol() + ".");
         }
-        sections.put(
-                "tls", "TLS, logins and ACLs. Decide before you install, because a later change needs a short break.");
-        sections.put("externalAccess", "A listener for clients outside Kubernetes.");
         sections.put("certificates", "TLS certificates for encryption and authentication.");
         sections.put("podDisruptionBudget", "Protection of the pods during node drains.");
         sections.put("metrics", "The JMX exporter.");
@@ -166,11 +155,7 @@ public final class ChartValues {
         sections.put("zookeeper.image", "Image of ZooKeeper.");
         sections.put("zookeeper.resources", "CPU and memory of each ZooKeeper server.");
         sections.put("zookeeper.storage", "PersistentVolumeClaims of the ZooKeeper servers.");
-        sections.put(
-                "controller",
-                cluster.chartSwitches().contains(ChartSwitch.CONTROLLERS)
-                        ? "Dedicated KRaft controllers. They store only metadata. For the pods that store records, use the values above."
-                        : "The KRaft controllers. Their number is fixed.");
+        sections.put("controller", "The KRaft controllers. Their number is fixed.");
         sections.put("controller.image", "Image of the controllers.");
         sections.put("controller.resources", "CPU and memory of each controller.");
         sections.put("controller.storage", "PersistentVolumeClaims of the controllers.");

@@ -13,17 +13,14 @@ import io.github.kafkak8s.config.ServerProperties;
 import io.github.kafkak8s.config.provisioning.FeaturesFile;
 import io.github.kafkak8s.config.provisioning.TopicFiles;
 import io.github.kafkak8s.layout.Layout;
-import io.github.kafkak8s.model.ChartSwitch;
 import io.github.kafkak8s.model.KafkaCluster;
 import io.github.kafkak8s.model.KafkaVersion;
 import io.github.kafkak8s.model.broker.BrokerConfig;
-import io.github.kafkak8s.model.listener.TlsStep;
 import io.github.kafkak8s.model.network.Networking;
 import io.github.kafkak8s.model.provisioning.Provisioning;
 import io.github.kafkak8s.model.storage.StorageClass;
 import io.github.kafkak8s.model.unit.Size;
 import io.github.kafkak8s.records.Copy;
-import io.github.kafkak8s.rewrite.Switched;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -79,14 +76,14 @@ final class ClusterValues {
                         (before, secrets) -> GlobalValues.pulled(before, GlobalValues.names(secrets)));
     }
 
-    /** Broker settings and logging. */
-    void configuration() {
+    /** Broker settings and logging. The schema admits the settings that {@code widest} accepts. */
+    void configuration(KafkaCluster widest) {
         rows.at("config", "broker settings")
                 .doc("Kafka " + cluster.version()
                         + " settings for brokers and controllers, as in server.properties. To remove a setting, set it to"
                         + " null. Kafka then uses its default, except for replication factors, which the chart derives from the"
                         + " number of brokers.")
-                .schema(ConfigSchema.of(widest()))
+                .schema(ConfigSchema.of(widest))
                 .probes(ConfigProbes.of(cluster).toArray())
                 .map(
                         escaped(cluster.brokers().config().settings()),
@@ -107,19 +104,6 @@ final class ClusterValues {
                         + " unchanged. To read it from a file, use --set-file.")
                 .schema(Schemas.TEXT)
                 .inFrame(Type.OPTIONAL, LoggingConfig.own(cluster).orElse(""));
-    }
-
-    /**
-     * The cluster that accepts all settings that some position of the switches accepts. The chart's own checks refuse those that do not
-     * fit the chosen position.
-     */
-    private KafkaCluster widest() {
-        KafkaCluster widest = cluster.chartSwitches().contains(ChartSwitch.EXTERNAL_ACCESS)
-                ? Switched.on(cluster, ChartSwitch.EXTERNAL_ACCESS)
-                : cluster;
-        return cluster.chartSwitches().contains(ChartSwitch.TLS)
-                ? widest.security(security -> security.acls(false).step(TlsStep.USED))
-                : widest;
     }
 
     void topics() {

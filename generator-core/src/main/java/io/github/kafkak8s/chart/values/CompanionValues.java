@@ -5,11 +5,8 @@ import io.github.kafkak8s.containers.CompanionPods;
 import io.github.kafkak8s.layout.Layout;
 import io.github.kafkak8s.layout.Login;
 import io.github.kafkak8s.layout.Port;
-import io.github.kafkak8s.model.ChartSwitch;
 import io.github.kafkak8s.model.KafkaCluster;
 import io.github.kafkak8s.model.companion.Companion;
-import io.github.kafkak8s.model.companion.KafkaExporter;
-import io.github.kafkak8s.rewrite.Switched;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.UnaryOperator;
@@ -26,17 +23,11 @@ public final class CompanionValues {
         for (Companion<?> companion : cluster.companions()) {
             String name = companion.name();
             Rows rows = all.in(section(companion) + ".");
-            if (companion instanceof KafkaExporter && cluster.chartSwitches().contains(ChartSwitch.KAFKA_EXPORTER)) {
-                rows.at("enabled", name)
-                        .doc("Whether to run " + name + ", which exports the lag of consumer groups for Prometheus.")
-                        .offered(before -> Switched.on(before, ChartSwitch.KAFKA_EXPORTER));
-            } else {
-                rows.at("enabled", name)
-                        .doc("Whether to run " + name + ".")
-                        .enabled(before -> before.companions(before.companions().stream()
-                                .filter(other -> !other.name().equals(name))
-                                .toList()));
-            }
+            rows.at("enabled", name)
+                    .doc("Whether to run " + name + ".")
+                    .enabled(before -> before.companions(before.companions().stream()
+                            .filter(other -> !other.name().equals(name))
+                            .toList()));
             if (Port.of(CompanionPods.sidecar(Layout.of(cluster), companion)).stream()
                     .anyMatch(port -> !port.isMetrics())) {
                 rows.at("peers", "peers of " + name)

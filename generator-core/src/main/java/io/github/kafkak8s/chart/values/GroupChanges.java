@@ -15,7 +15,7 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /** Changes of one group of pods. */
-final class GroupChanges {
+public final class GroupChanges {
     private GroupChanges() {}
 
     /** The group of a pod set, which the cluster must have. */
@@ -41,7 +41,7 @@ final class GroupChanges {
     }
 
     /** The cluster with another group in the place of the one of this pod set, if it has one. */
-    static KafkaCluster change(
+    public static KafkaCluster change(
             KafkaCluster cluster, PodSet.Kind kind, Function<PodGroup<?>, ? extends PodGroup<?>> change) {
         if (!has(cluster, kind)) {
             return cluster;
@@ -57,7 +57,8 @@ final class GroupChanges {
     }
 
     /** The cluster with other settings of all pods of some pod sets, those of pools included. */
-    static KafkaCluster changeAll(KafkaCluster cluster, Set<PodSet.Kind> kinds, UnaryOperator<PodSettings> change) {
+    public static KafkaCluster changeAll(
+            KafkaCluster cluster, Set<PodSet.Kind> kinds, UnaryOperator<PodSettings> change) {
         KafkaCluster changed = cluster.brokerPools(cluster.brokerPools().stream()
                 .map(pool -> new BrokerPool(
                         pool.name(),

@@ -50,8 +50,12 @@ public final class KnownValues {
         this.values = values;
     }
 
-    /** The text of {@link #FILE}. */
-    public String text(KafkaCluster cluster) {
+    /**
+     * The text of {@link #FILE}.
+     *
+     * @param ofSwitches the settings that the description fixes, because the chart lacks their switches
+     */
+    public String text(KafkaCluster cluster, Map<String, Object> ofSwitches) {
         SortedMap<String, Object> defaults = new TreeMap<>();
         values.forEach(value -> defaults.put(value.path(), value.lens().standard()));
         defaults.put(ACCEPTED_CHANGES, List.of());
@@ -73,7 +77,7 @@ public final class KnownValues {
                         "digest", digest(),
                         "mayBeEmpty", mayBeEmpty,
                         "openIfPublished", openIfPublished,
-                        "otherCharts", OtherCharts.known(cluster, ChartValues.paths(values)),
+                        "otherCharts", OtherCharts.known(cluster, ChartValues.paths(values), ofSwitches),
                         "renamed", renamed(),
                         "types", types()));
     }

@@ -17,9 +17,9 @@ import io.github.kafkak8s.model.network.NetworkPeer;
 import io.github.kafkak8s.model.network.Networking;
 import io.github.kafkak8s.model.network.ServiceType;
 import io.github.kafkak8s.records.Copy;
-import io.github.kafkak8s.rewrite.Switched;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -29,7 +29,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** The values of listeners: who may connect, and the addresses that brokers advertise outside. */
-final class ListenerValues {
+public final class ListenerValues {
     /** In charts from before there were listeners. */
     static final String BOOTSTRAP_TYPE = "service.type";
 
@@ -97,7 +97,7 @@ final class ListenerValues {
                 .orElseThrow(() -> new IllegalArgumentException(word + " is not one of " + List.of(constants)));
     }
 
-    static void peers(Rows rows, Listener listener, String port, boolean mayHaveNodePorts) {
+    public static void peers(Rows rows, Listener listener, String port, boolean mayHaveNodePorts) {
         String name = listener.name();
         rows.at("peers", "peers of the listener " + name)
                 .doc("Clients that may connect to " + port + ", in addition to the cluster's own pods."
@@ -115,7 +115,7 @@ final class ListenerValues {
     }
 
     /** The domain, and the annotations of load balancers. */
-    static void domain(Rows rows, String name, Access.ByName names) {
+    public static void domain(Rows rows, String name, Access.ByName names) {
         rows.at("domain", "domain of the listener " + name)
                 .doc("DNS domain for external clients. Each broker advertises its pod name in this domain."
                         + " If you change the domain, external clients are cut off until all brokers have restarted.")
@@ -146,7 +146,7 @@ final class ListenerValues {
     }
 
     /** The schema of annotations for load balancers: the chart sets the host name, and what the description has for single Services. */
-    static Map<String, Object> annotations(ServiceSettings described) {
+    public static Map<String, Object> annotations(ServiceSettings described) {
         Set<String> keys = new TreeSet<>(described.bootstrapAnnotations().keySet());
         keys.addAll(described.brokerAnnotations().keySet());
         return Schemas.annotations("^external-dns\\.alpha\\.kubernetes\\.io/hostname$", Schemas.SET_BY_CHART, keys);
@@ -159,7 +159,7 @@ final class ListenerValues {
                 : text;
     }
 
-    static void nodePorts(Rows rows, Listener listener, Access.NodePorts ports) {
+    public static void nodePorts(Rows rows, Listener listener, Access.NodePorts ports) {
         String name = listener.name();
         boolean isOptional = ports.isOfEachNode();
         String standard = isOptional ? "" : ports.host();
@@ -221,7 +221,7 @@ final class ListenerValues {
         return networking.bootstrapServiceType(named(ServiceType.values(), type));
     }
 
-    static <A extends Access, T> BiFunction<KafkaCluster, T, KafkaCluster> access(
+    public static <A extends Access, T> BiFunction<KafkaCluster, T, KafkaCluster> access(
             String listener, Class<A> type, BiFunction<A, T, Access> change) {
         return (cluster, setting) -> changed(
                 cluster,
@@ -231,11 +231,18 @@ final class ListenerValues {
                         : one);
     }
 
-    static KafkaCluster changed(KafkaCluster cluster, String name, UnaryOperator<Listener> change) {
+    public static KafkaCluster changed(KafkaCluster cluster, String name, UnaryOperator<Listener> change) {
         return changed(cluster, listener -> listener.name().equals(name) ? change.apply(listener) : listener);
     }
 
     private static KafkaCluster changed(KafkaCluster cluster, UnaryOperator<Listener> change) {
-        return Switched.listeners(cluster, all -> all.stream().map(change).toList());
+        return withListeners(cluster, all -> all.stream().map(change).toList());
+    }
+
+    /** The cluster with other listeners for clients. The default listener becomes a described one, with its peers. */
+    public static KafkaCluster withListeners(KafkaCluster cluster, UnaryOperator<List<Listener>> change) {
+        return cluster.listeners(
+                        change.apply(Layout.of(cluster).clientListeners()).toArray(Listener[]::new))
+                .networking(before -> Copy.with(before, Networking::defaultPeers, Optional.empty()));
     }
 }

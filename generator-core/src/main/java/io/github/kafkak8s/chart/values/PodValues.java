@@ -4,7 +4,6 @@ import io.github.kafkak8s.chart.template.Type;
 import io.github.kafkak8s.chart.values.schema.Schemas;
 import io.github.kafkak8s.chart.values.trees.Tolerations;
 import io.github.kafkak8s.layout.PodSet;
-import io.github.kafkak8s.model.ChartSwitch;
 import io.github.kafkak8s.model.KafkaCluster;
 import io.github.kafkak8s.model.PodGroup;
 import io.github.kafkak8s.model.placement.Placement;
@@ -16,7 +15,6 @@ import io.github.kafkak8s.model.storage.Storage;
 import io.github.kafkak8s.model.unit.Cpu;
 import io.github.kafkak8s.model.unit.Size;
 import io.github.kafkak8s.records.Copy;
-import io.github.kafkak8s.rewrite.Switched;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -26,23 +24,21 @@ import java.util.TreeMap;
 import java.util.function.BiFunction;
 
 /** The values that the pods of every pod set have. */
-final class PodValues {
+public final class PodValues {
     private static final String NONE = "none";
 
     private final Rows rows;
     private final PodSet.Kind kind;
     private final PodGroup<?> group;
-    private final boolean offersEmptyDir;
 
-    PodValues(Rows rows, KafkaCluster cluster, PodSet.Kind kind) {
+    public PodValues(Rows rows, KafkaCluster cluster, PodSet.Kind kind) {
         this.rows = rows.in(ChartValues.section(kind));
         this.kind = kind;
-        this.offersEmptyDir = cluster.chartSwitches().contains(ChartSwitch.EMPTY_DIR);
         this.group = GroupChanges.of(cluster, kind);
     }
 
     /** CPU and memory, and the heap that is taken out of the memory. */
-    void resources() {
+    public void resources() {
         Resources resources = group.pods().resources();
         rows.at("resources.requests.cpu", "requested CPU")
                 .doc("CPU request of each pod, in cores or millicores.")
@@ -93,7 +89,7 @@ final class PodValues {
      * Class and size of the claims; nothing for other storage, whose kind is structural. So are volumes that somebody made
      * for these claims, and how far claims grow.
      */
-    void storage() {
+    public void storage() {
         if (hasStorageClass(group)) {
             rows.at("storage.className", "storage class")
                     .doc("StorageClass of new PersistentVolumeClaims. Leave empty for the default class.")
@@ -131,15 +127,6 @@ final class PodValues {
                             size,
                             group((before, other) -> before.storage(sized(before.storage(), Size.of(other)))));
         }
-        if (kind == PodSet.Kind.BROKER && offersEmptyDir) {
-            rows.at("storage.persistent", "persistent storage")
-                    .doc(
-                            "Whether to store data in PersistentVolumeClaims. If false, brokers and controllers use emptyDir volumes of the"
-                                    + " same size, and each pod loses its data when it is deleted. Use false only for tests. You cannot change"
-                                    + " this value after the installation.")
-                    .switches()
-                    .enabled(before -> Switched.on(before, ChartSwitch.EMPTY_DIR));
-        }
     }
 
     private static Storage sized(Storage storage, Size size) {
@@ -154,7 +141,7 @@ final class PodValues {
     }
 
     /** Which nodes may run the pods. */
-    void placement() {
+    public void placement() {
         String pods = kind.component() + " pods";
         Placement placement = group.pods().placement();
         rows.at("affinity", "affinity of the " + pods)

@@ -15,12 +15,13 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /** Builds one {@link ChartValue}. The last call names its type and adds it: {@code rows.at("heap", "Java heap").doc(…).optional(…)}. */
-final class ValueBuilder {
-    private final List<ChartValue> rows;
+public final class ValueBuilder {
+    private final Consumer<ChartValue> rows;
     private final String path;
     private final String says;
     private String doc = "";
@@ -31,14 +32,14 @@ final class ValueBuilder {
     private Map<String, Object> schema = Map.of();
     private final List<Object> probes = new ArrayList<>();
 
-    ValueBuilder(List<ChartValue> rows, String path, String says, Optional<String> needs) {
+    ValueBuilder(Consumer<ChartValue> rows, String path, String says, Optional<String> needs) {
         this.needs = needs;
         this.rows = rows;
         this.path = path;
         this.says = says;
     }
 
-    ValueBuilder doc(String sentence) {
+    public ValueBuilder doc(String sentence) {
         this.doc = sentence;
         return this;
     }
@@ -48,53 +49,53 @@ final class ValueBuilder {
      *
      * @param instead what to do, in whole sentences; may be empty
      */
-    ValueBuilder immutable(String instead) {
+    public ValueBuilder immutable(String instead) {
         this.immutable = true;
         return doc(doc + " An upgrade alone cannot change this value." + (instead.isEmpty() ? "" : " " + instead));
     }
 
     /** A value that decides which pods, listeners or objects there are. */
-    ValueBuilder switches() {
+    public ValueBuilder switches() {
         this.isSwitch = true;
         return this;
     }
 
     /** A flag that is false, with the cluster that true makes. */
-    void offered(UnaryOperator<KafkaCluster> with) {
+    public void offered(UnaryOperator<KafkaCluster> with) {
         switches().flag(false, (cluster, on) -> on ? with.apply(cluster) : cluster);
     }
 
-    ValueBuilder schema(Map<String, Object> schema) {
+    public ValueBuilder schema(Map<String, Object> schema) {
         this.schema = schema;
         return this;
     }
 
     /** Settings to try, the first of which switches most on. */
-    ValueBuilder probes(Object... settings) {
+    public ValueBuilder probes(Object... settings) {
         probes.addAll(List.of(settings));
         return this;
     }
 
-    void flag(boolean standard, BiFunction<KafkaCluster, Boolean, KafkaCluster> set) {
+    public void flag(boolean standard, BiFunction<KafkaCluster, Boolean, KafkaCluster> set) {
         schema(Schemas.FLAG).probes(true, false).add(Type.FLAG, standard, Boolean.class::cast, set);
     }
 
     /** A flag that is true, with the cluster that false makes. */
-    void enabled(UnaryOperator<KafkaCluster> without) {
+    public void enabled(UnaryOperator<KafkaCluster> without) {
         flag(true, (cluster, on) -> on ? cluster : without.apply(cluster));
     }
 
-    void integer(long standard, BiFunction<KafkaCluster, Integer, KafkaCluster> set) {
+    public void integer(long standard, BiFunction<KafkaCluster, Integer, KafkaCluster> set) {
         add(Type.INTEGER, standard, setting -> ((Long) setting).intValue(), set);
     }
 
     /** A text of the given type: PLAIN, TEXT, OPTIONAL or CHOICE. Where the schema allows a number, it is one, too. */
-    void text(Type type, String standard, BiFunction<KafkaCluster, String, KafkaCluster> set) {
+    public void text(Type type, String standard, BiFunction<KafkaCluster, String, KafkaCluster> set) {
         add(type, standard, String::valueOf, set);
     }
 
     /** A text, where an empty one means nothing. */
-    void optional(Optional<?> standard, BiFunction<KafkaCluster, Optional<String>, KafkaCluster> set) {
+    public void optional(Optional<?> standard, BiFunction<KafkaCluster, Optional<String>, KafkaCluster> set) {
         probes("")
                 .text(
                         Type.OPTIONAL,
@@ -103,7 +104,7 @@ final class ValueBuilder {
     }
 
     /** One of the constants of an enum, as it prints them. */
-    <E extends Enum<E>> void choice(E standard, BiFunction<KafkaCluster, E, KafkaCluster> set) {
+    public <E extends Enum<E>> void choice(E standard, BiFunction<KafkaCluster, E, KafkaCluster> set) {
         Map<String, E> constants = new LinkedHashMap<>();
         for (E constant : standard.getDeclaringClass().getEnumConstants()) {
             constants.put(constant.toString(), constant);
@@ -113,7 +114,8 @@ final class ValueBuilder {
                 .text(Type.CHOICE, standard.toString(), (cluster, word) -> set.apply(cluster, constants.get(word)));
     }
 
-    void map(Map<String, String> standard, BiFunction<KafkaCluster, SortedMap<String, String>, KafkaCluster> set) {
+    public void map(
+            Map<String, String> standard, BiFunction<KafkaCluster, SortedMap<String, String>, KafkaCluster> set) {
         add(Type.MAP, new TreeMap<>(standard), setting -> new TreeMap<>(Trees.texts(setting)), set);
     }
 
@@ -125,7 +127,8 @@ final class ValueBuilder {
     }
 
     /** Labels or annotations, with probes that no other value has. */
-    void entries(Map<String, String> standard, BiFunction<KafkaCluster, SortedMap<String, String>, KafkaCluster> set) {
+    public void entries(
+            Map<String, String> standard, BiFunction<KafkaCluster, SortedMap<String, String>, KafkaCluster> set) {
         String name = path.toLowerCase(Locale.ROOT);
         Map<String, String> first =
                 new TreeMap<>(Map.of("probe-" + name, "a", "probe.example.com/" + name, "two words"));
@@ -133,7 +136,7 @@ final class ValueBuilder {
         probes(first, Map.of("other-" + name, ""), Map.of()).map(standard, set);
     }
 
-    void list(List<String> standard, BiFunction<KafkaCluster, List<String>, KafkaCluster> set) {
+    public void list(List<String> standard, BiFunction<KafkaCluster, List<String>, KafkaCluster> set) {
         add(
                 Type.LIST,
                 standard,
@@ -142,12 +145,12 @@ final class ValueBuilder {
     }
 
     /** Trees that the templates write as they are, or bring into one shape. */
-    void trees(List<?> standard, BiFunction<KafkaCluster, List<?>, KafkaCluster> set) {
+    public void trees(List<?> standard, BiFunction<KafkaCluster, List<?>, KafkaCluster> set) {
         add(Type.TREES, standard, setting -> (List<?>) setting, set);
     }
 
     /** A value that only the chart's frame reads. */
-    void inFrame(Type type, Object standard) {
+    public void inFrame(Type type, Object standard) {
         Lens<KafkaCluster> none = new Lens<>(
                 "$.Values." + path,
                 says,
@@ -157,7 +160,7 @@ final class ValueBuilder {
                 List.of(says),
                 false,
                 needed());
-        rows.add(new ChartValue(path, doc, schema, none, immutable, true));
+        rows.accept(new ChartValue(path, doc, schema, none, immutable, true));
     }
 
     private Optional<String> needed() {
@@ -170,6 +173,6 @@ final class ValueBuilder {
                 (cluster, setting) -> set.apply(cluster, read.apply(setting));
         Lens<KafkaCluster> lens =
                 new Lens<>("$.Values." + path, says, type, standard, change, probes, isSwitch, needed());
-        rows.add(new ChartValue(path, doc, schema, lens, immutable, false));
+        rows.accept(new ChartValue(path, doc, schema, lens, immutable, false));
     }
 }

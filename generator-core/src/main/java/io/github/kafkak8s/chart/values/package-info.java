@@ -17,9 +17,7 @@
  *   <li>Refresh the goldens, {@code promised-values.txt} and {@code docs/reference}, and review the templates as if they were written by hand.
  * </ol>
  *
- * <p>A switch is a value that adds pods, listeners or objects. Its row ends in {@code offered}, and comes before the rows that tune what it adds.
- * All rows are made from {@code Switched.fully}, and their setters must change nothing while the switch is off. If the chart should refuse
- * a value while its switch is off, add the row to {@code rows.needing(…)}.
+ * <p>A value that turns on a feature that the description does not have belongs in {@code chart.switches}.
  *
  * <p>To rename a value, add its older name to {@code KnownValues}, and a case to {@code older-values.yaml} of the tests.
  */

@@ -1,24 +1,4 @@
-[% if helm.isValue("externalAccess.brokerHost") %]
-{{- /* The load balancers as JSON: the host name and annotations of each broker, the host name in the start script, and the first one. */}}
-{{- define "[= prefix =].balancers" -}}
-{{- $access := .Values.externalAccess }}
-{{- $name := include "[= prefix =].fullname" . }}
-{{- $pods := [= brokerSets[0].name =] }}
-{{- $template := printf "%s.%s" ($access.brokerHost | default (print $pods "-{id}")) $access.domain }}
-{{- $hosts := list }}
-{{- $annotations := list }}
-{{- range $id := until (int .Values.replicaCount) }}
-{{- $hosts = replace "{id}" (toString $id) $template | append $hosts }}
-{{- $own := dict }}
-{{- if lt $id (len $access.brokerAnnotations) }}{{ $own = index $access.brokerAnnotations $id }}{{ end }}
-{{- $annotations = append $annotations $own }}
-{{- end }}
-{{- $inShell := ternary (print "$POD_NAME." $access.domain) (replace "{id}" "$((${POD_NAME##*-} + 0))" $template) (empty $access.brokerHost) }}
-{{- $bootstrap := printf "%s.%s" ($access.bootstrapHost | default (print $name "-bootstrap")) $access.domain }}
-{{- dict "hosts" $hosts "annotations" $annotations "inShell" $inShell "bootstrap" $bootstrap | toJson }}
-{{- end }}
-
-[% endif %]
+[% include "switches/external-balancers" %]
 {{- /* What is wrong with the IP families, the service mesh and the load balancers, each problem in a line. Argument: the root. */}}
 {{- define "[= prefix =].networkProblems" -}}
 {{- if and (gt (len .Values.ipFamilies) 1) (not (hasSuffix "DualStack" .Values.ipFamilyPolicy)) }}
@@ -42,44 +22,7 @@ ipFamilies: Kubernetes rejects two IP families for a single-stack Service. Set i
 serviceMesh: the proxy of {{ $.Values.serviceMesh }} needs port {{ . }}, which a listener uses. Give the listener a different port
 {{- end }}
 {{- end }}
-[% if helm.isSwitch("externalAccess.enabled") %]
-{{- $access := .Values.externalAccess }}
-{{- if and $access.enabled (eq $access.type "LoadBalancer") }}
-{{- $ofSome := dict "bootstrapAnnotations" $access.bootstrapAnnotations }}
-[% if helm.isValue("externalAccess.brokerHost") %]
-{{- $all := include "[= prefix =].balancers" . | fromJson }}
-{{- if has $all.bootstrap $all.hosts }}
-externalAccess.bootstrapHost: {{ $all.bootstrap }} is also the host name of a broker. Use a different name
-{{- end }}
-{{- if and $access.brokerHost (gt (last $all.hosts | len | max (len $all.bootstrap)) [= longestHost =]) }}
-externalAccess.brokerHost: results in host names of more than [= longestHost =] characters, which DNS does not allow. Use shorter names
-{{- end }}
-{{- with $access.brokerAnnotations }}
-{{- $_ := first . | set $ofSome "brokerAnnotations" }}
-{{- $keys := list }}
-{{- range . }}{{ $keys = keys . | sortAlpha | join " " | append $keys }}{{ end }}
-{{- if or (ne (len .) (len $all.hosts)) (gt (uniq $keys | len) 1) }}
-externalAccess.brokerAnnotations: needs {{ len $all.hosts }} map(s) with the same keys. List one map for each broker, in the order of the pods
-{{- end }}
-{{- end }}
-[% endif %]
-{{- range $path, $annotations := $ofSome }}
-{{- range $key, $value := $annotations }}
-{{- if or (hasKey ($access.annotations | default dict) $key) (hasKey ($.Values.commonAnnotations | default dict) $key) }}
-externalAccess.{{ $path }}: {{ $key }} is already set in externalAccess.annotations or commonAnnotations. Set it in only one place
-{{- end }}
-{{- end }}
-{{- end }}
-{{- range $key, $value := $access.labels }}
-{{- if hasKey ($.Values.commonLabels | default dict) $key }}
-externalAccess.labels: {{ $key }} is already set in commonLabels. Set it in only one place
-{{- end }}
-{{- end }}
-{{- if and (eq $access.externalTrafficPolicy "Cluster") .Values.networkPolicy.enabled (include "[= prefix =].sourceRanges" $access.peers | fromJsonArray) }}
-externalAccess.externalTrafficPolicy: Cluster hides the addresses of clients, so the NetworkPolicy would block the IP ranges in externalAccess.peers. Use Local, or set networkPolicy.enabled to false
-{{- end }}
-{{- end }}
-[% endif %]
+[% include "switches/external-balancer-problems" %]
 [% for listener in listeners %]
 [% for value, keys in listener.ownKeys.items() %]
 [% for key in keys %]

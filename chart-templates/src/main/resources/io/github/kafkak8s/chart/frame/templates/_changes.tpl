@@ -176,6 +176,7 @@ after by name, each with the files of its pods, their static volumes, NetworkPol
 {{- if and $old.version $new.version (semverCompare (printf "<%s.0" $old.version) (print $new.version ".0")) }}
 {{- $harms = append $harms (list "older-kafka" $release.Name (printf "would downgrade from Kafka %s to %s. An older Kafka does not start if the metadata version is newer than it supports" $old.version $new.version)) }}
 {{- end }}
+[% include "switches/guard" %]
 {{- $fields := list }}
 {{- $afterwards := list }}
 {{- $kept := list }}

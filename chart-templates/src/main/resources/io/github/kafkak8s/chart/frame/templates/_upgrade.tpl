@@ -52,35 +52,7 @@ Argument: the root.
 {{- end }}
 {{- end }}
 
-[% if helm.isSwitch("controller.enabled") %]
-{{- /*
-Why an installation does not fit the claims that an earlier release left; else nothing. With other controllers, the brokers would discard
-their topics. Argument: the root.
-*/}}
-{{- define "[= prefix =].otherQuorum" -}}
-{{- $values := include "[= prefix =].valuesPath" . }}
-{{- $names := dict "broker" ([= brokerSets[0].name =]) "controller" (include "[= prefix =].fullname" . | printf "%s-controller") }}
-{{- $counts := dict "broker" 0 "controller" 0 }}
-{{- range (lookup "v1" "PersistentVolumeClaim" .Release.Namespace "").items }}
-{{- $claim := .metadata.name }}
-{{- range $role, $name := $names }}
-{{- if regexMatch (printf "^data-%s-[0-9]+$" $name) $claim }}
-{{- $_ := regexFind "[0-9]+$" $claim | int | add1 | max (get $counts $role) | set $counts $role }}
-{{- end }}
-{{- end }}
-{{- end }}
-{{- $wasDedicated := gt (int $counts.controller) 0 }}
-{{- $voters := $counts.controller | default $counts.broker | int }}
-{{- $isSame := and (eq $wasDedicated .Values.controller.enabled) (eq $voters (include "[= prefix =].quorumSize" . | int)) }}
-{{- $token := print "coordination:" .Release.Name }}
-{{- if and $counts.broker (not $isSame) (not (has $token (.Values.acceptedChanges | default list))) }}
-{{- printf "%s: the volume claims of an earlier release belong to other controllers, so the brokers could discard their topics. " .Release.Name }}
-{{- printf "To keep the data, set %scontroller.enabled to %t and %s%sreplicaCount to %d. " $values $wasDedicated $values (ternary "controller." "" $wasDedicated) $voters }}
-{{- printf "To start empty, use another release name, or first delete those claims. To install anyway, add %s to %sacceptedChanges" $token $values }}
-{{- end }}
-{{- end }}
-
-[% endif %]
+[% include "switches/controllers-claims" %]
 {{- /* Problems of an upgrade, as a JSON array. Argument: the root. */}}
 {{- define "[= prefix =].upgrade" -}}
 {{- $after := include "[= prefix =].rendered" . | fromJson }}

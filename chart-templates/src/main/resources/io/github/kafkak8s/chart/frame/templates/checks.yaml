@@ -12,13 +12,7 @@
 {{- $problems = concat (.forgottenValues | default list) $problems | uniq }}
 [% endif %]
 {{- end }}
-[% if helm.isSwitch("controller.enabled") %]
-{{- /* Only a real cluster lists kinds. Libraries that merely render would try to reach one for a lookup. */}}
-{{- $hasCluster := .Capabilities.APIVersions.Has "v1/PersistentVolumeClaim" }}
-{{- if not (or (not $hasCluster) .Release.IsUpgrade .foreignProblems[= " (not .Values.storage.persistent)" if helm.isSwitch("storage.persistent") else "" =]) }}
-{{- $problems = include "[= prefix =].otherQuorum" . | list | compact | concat $problems }}
-{{- end }}
-[% endif %]
+[% include "switches/install" %]
 {{- with $problems }}
 {{- $subchart := ternary "" (include "[= prefix =].valuesPath" $ | trimSuffix "." | printf "%s: ") $.Chart.IsRoot }}
 {{- fail (printf "%s%d problem(s)\n  %s." $subchart (len .) (join ".\n  " .)) }}

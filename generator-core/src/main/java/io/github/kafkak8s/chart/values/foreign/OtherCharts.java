@@ -3,9 +3,7 @@ package io.github.kafkak8s.chart.values.foreign;
 import io.github.kafkak8s.chart.values.schema.Schemas;
 import io.github.kafkak8s.layout.Layout;
 import io.github.kafkak8s.model.KafkaCluster;
-import io.github.kafkak8s.model.Metrics;
 import io.github.kafkak8s.model.listener.Listener;
-import io.github.kafkak8s.model.storage.Claim;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -22,15 +20,26 @@ public final class OtherCharts {
 
     private OtherCharts() {}
 
-    /** The part of known-values.yaml, for a chart with values at these paths. */
-    public static Map<String, Object> known(KafkaCluster cluster, Set<String> paths) {
+    /**
+     * The part of known-values.yaml, for a chart with values at these paths.
+     *
+     * @param ofSwitches the settings that the description fixes, because the chart lacks their switches
+     */
+    public static Map<String, Object> known(KafkaCluster cluster, Set<String> paths, Map<String, Object> ofSwitches) {
         List<Map<String, Object>> rows = Advice.ALL.stream()
                 .filter(advice ->
                         advice.fits(name -> paths.stream().anyMatch(path -> (path + ".").startsWith(name + "."))))
                 .map(Advice::tree)
                 .toList();
         return Schemas.ordered(
-                "atTop", below(""), "fixed", fixed(cluster, paths), "inConfig", below(CONFIG), "rows", rows);
+                "atTop",
+                below(""),
+                "fixed",
+                fixed(cluster, paths, ofSwitches),
+                "inConfig",
+                below(CONFIG),
+                "rows",
+                rows);
     }
 
     /** Lets the keys pass the schema of all values. They are patterns there, so that editors do not offer them. */
@@ -62,26 +71,18 @@ public final class OtherCharts {
     }
 
     /** What the description decides where the chart has no value for it, by the names that rows use. */
-    private static Map<String, Object> fixed(KafkaCluster cluster, Set<String> paths) {
+    private static Map<String, Object> fixed(KafkaCluster cluster, Set<String> paths, Map<String, Object> ofSwitches) {
         Layout layout = Layout.of(cluster);
-        Map<String, Object> fixed = new TreeMap<>();
+        Map<String, Object> fixed = new TreeMap<>(ofSwitches);
         fixed.put("kraft", layout.isWithKRaft());
         fixed.put("zookeeper", layout.zooKeeper().isPresent());
         fixed.put("replicaCount", cluster.brokers().count());
-        fixed.put("controller.enabled", layout.controllers().isPresent());
         layout.coordination()
                 .ifPresent(pods -> fixed.put(
                         pods.kind().component() + ".replicaCount", pods.group().count()));
-        fixed.put("storage.persistent", cluster.brokers().storage() instanceof Claim);
-        fixed.put("metrics.enabled", !(cluster.metrics() instanceof Metrics.None));
-        fixed.put("tls.enabled", layout.hasCertificates());
-        fixed.put("externalAccess.enabled", layout.clientListeners().stream().anyMatch(Listener::isOutside));
         for (Listener listener : layout.clientListeners()) {
             if (listener.name().equals("client")) {
                 fixed.put("client.port", listener.port());
-                if (!paths.contains("tls.enabled")) {
-                    fixed.put("client.protocol", listener.protocol().toString());
-                }
             }
         }
         // Kafka's defaults, which count until config has these settings.

@@ -3,7 +3,7 @@ package io.github.kafkak8s.chart.values.foreign;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.kafkak8s.chart.ChartBases;
-import io.github.kafkak8s.chart.values.ChartValues;
+import io.github.kafkak8s.chart.switches.OfferedValues;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -13,7 +13,7 @@ class AdviceTest {
     @Test
     void eachRowIsForSomeChart() {
         List<String> paths = Stream.of("ready-chart", "zookeeper-production")
-                .flatMap(base -> ChartValues.all(ChartBases.all().get(base)).stream())
+                .flatMap(base -> OfferedValues.all(ChartBases.all().get(base)).stream())
                 .map(value -> value.path() + ".")
                 .toList();
 

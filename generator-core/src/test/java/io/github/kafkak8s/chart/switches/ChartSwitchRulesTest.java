@@ -1,8 +1,9 @@
-package io.github.kafkak8s.check;
+package io.github.kafkak8s.chart.switches;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.kafkak8s.Generator;
+import io.github.kafkak8s.check.Problem;
 import io.github.kafkak8s.model.Brokers;
 import io.github.kafkak8s.model.ChartSwitch;
 import io.github.kafkak8s.model.KRaft;
@@ -93,6 +94,8 @@ class ChartSwitchRulesTest {
     }
 
     private static List<String> problems(KafkaCluster cluster) {
-        return Check.problems(cluster).stream().map(Problem::toString).toList();
+        return ChartSwitchRules.allProblems(cluster).stream()
+                .map(Problem::toString)
+                .toList();
     }
 }

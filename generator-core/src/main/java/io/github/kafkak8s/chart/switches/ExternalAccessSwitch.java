@@ -1,20 +1,27 @@
-package io.github.kafkak8s.chart.values;
+package io.github.kafkak8s.chart.switches;
 
-import static io.github.kafkak8s.rewrite.Switched.EXTERNAL;
-
+import io.github.kafkak8s.chart.discovery.Derived.Use;
 import io.github.kafkak8s.chart.template.Type;
+import io.github.kafkak8s.chart.values.ListenerValues;
+import io.github.kafkak8s.chart.values.Rows;
+import io.github.kafkak8s.chart.values.SecurityValues;
 import io.github.kafkak8s.chart.values.schema.Schemas;
 import io.github.kafkak8s.chart.values.trees.Trees;
 import io.github.kafkak8s.check.Grammar;
+import io.github.kafkak8s.check.network.ListenerRules;
+import io.github.kafkak8s.layout.Layout;
+import io.github.kafkak8s.layout.Names;
 import io.github.kafkak8s.layout.Outside;
-import io.github.kafkak8s.model.ChartSwitch;
+import io.github.kafkak8s.layout.PodSet;
+import io.github.kafkak8s.layout.Port;
+import io.github.kafkak8s.layout.TlsSecret;
 import io.github.kafkak8s.model.KafkaCluster;
 import io.github.kafkak8s.model.listener.Access;
 import io.github.kafkak8s.model.listener.Listener;
 import io.github.kafkak8s.model.listener.ServiceSettings;
 import io.github.kafkak8s.model.network.TrafficPolicy;
 import io.github.kafkak8s.records.Copy;
-import io.github.kafkak8s.rewrite.Switched;
+import io.github.kafkak8s.scripts.StartScripts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -22,27 +29,66 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.stream.IntStream;
 
-/** The listener for clients outside that users of the chart can switch on. */
-final class ExternalAccessValues {
+/** {@code externalAccess.enabled}: a listener for clients outside Kubernetes. */
+final class ExternalAccessSwitch implements Switch {
+    /** The name of the listener. */
+    private static final String EXTERNAL = "external";
+
+    private static final int PORT = 9094;
+    private static final String VALUES = "$.Values.externalAccess";
     private static final Access.LoadBalancers BALANCERS = Access.loadBalancers("");
     private static final Access.NodePorts NODE_PORTS = Access.nodePorts(30_010);
     private static final Map<String, Access> TYPES =
             Map.of("LoadBalancer", BALANCERS, "NodePort", NODE_PORTS, "Addresses", Access.addresses());
 
-    private ExternalAccessValues() {}
+    @Override
+    public List<Obstacle> obstacles() {
+        return List.of(
+                Obstacle.INHERITED,
+                Obstacle.ZOOKEEPER,
+                Obstacle.POOLS,
+                Obstacle.OUTSIDE,
+                Obstacle.CERTIFICATES,
+                Obstacle.LISTENERS);
+    }
 
-    /** Adds nothing where the description does not offer the listener. */
-    static void addTo(Rows all, KafkaCluster cluster) {
-        if (!cluster.chartSwitches().contains(ChartSwitch.EXTERNAL_ACCESS)) {
-            return;
-        }
-        Rows rows = all.in("externalAccess.");
-        Listener listener = Listener.scram(EXTERNAL, Switched.EXTERNAL_PORT).access(BALANCERS);
+    @Override
+    public KafkaCluster on(KafkaCluster cluster) {
+        // The chart itself asks for the consent to an open listener.
+        Listener external = Layout.of(cluster).hasCertificates()
+                ? Listener.scram(EXTERNAL, PORT).access(BALANCERS)
+                : Listener.plaintext(EXTERNAL, PORT).access(BALANCERS).acceptOpen();
+        return ListenerValues.withListeners(cluster, all -> Copy.plus(all, external));
+    }
+
+    /** The listener adds no pods or files, and its values are not those of a described listener. */
+    @Override
+    public KafkaCluster fully(KafkaCluster cluster) {
+        return cluster;
+    }
+
+    @Override
+    public KafkaCluster example(KafkaCluster cluster) {
+        return ListenerValues.changed(on(cluster), EXTERNAL, one -> one.access(Access.loadBalancers("example.com")));
+    }
+
+    @Override
+    public KafkaCluster acceptingAllSettings(KafkaCluster fully) {
+        return on(fully);
+    }
+
+    @Override
+    public void rows(Rows all, KafkaCluster fully) {
+        Rows rows = all.before("podDisruptionBudget").in("externalAccess.");
+        Listener listener = Listener.scram(EXTERNAL, PORT).access(BALANCERS);
         rows.at("enabled", "access from outside")
                 .doc("Whether clients outside Kubernetes can connect. Without TLS, you must also set acceptOpen.")
-                .offered(before -> Switched.on(before, ChartSwitch.EXTERNAL_ACCESS));
+                .offered(this::on);
         rows.at("type", "type of the access from outside")
                 .doc(
                         "How clients reach each broker. LoadBalancer uses domain and annotations. NodePort uses host and firstNodePort. With Addresses, the chart"
@@ -72,8 +118,7 @@ final class ExternalAccessValues {
         ListenerValues.domain(rows, EXTERNAL, BALANCERS);
         balancers(rows);
         // The chart counts the brokers from 0.
-        if (ChartValues.paths(all.all()).contains("replicaCount")
-                && cluster.brokers().firstNodeId() == 0) {
+        if (all.has("replicaCount") && fully.brokers().firstNodeId() == 0) {
             eachBroker(rows);
         }
         ListenerValues.nodePorts(rows, listener, NODE_PORTS);
@@ -198,5 +243,144 @@ final class ExternalAccessValues {
                 EXTERNAL,
                 Access.LoadBalancers.class,
                 (before, value) -> before.services(Copy.with(before.services(), option, value)));
+    }
+
+    @Override
+    public Map<String, String> sections() {
+        return Map.of("externalAccess", "A listener for clients outside Kubernetes.");
+    }
+
+    @Override
+    public void derived(DerivedRows rows) {
+        rows.add(
+                rows.include("sourceRanges", VALUES + ".peers") + " | fromJsonArray",
+                "addresses that may connect",
+                Type.LIST,
+                Use.FALLBACK,
+                ofBalancers((brokers, listener) -> listener.sourceRanges()));
+        rows.add(
+                rows.include("beforePort", VALUES + ".host"),
+                "host of the node ports",
+                Type.TEXT,
+                Use.CONTENT,
+                of(Access.NodePorts.class, (listener, ports) -> Names.inAddress(ports.host()) + ":"));
+        rows.add(
+                "join \" \" " + VALUES + ".addresses",
+                "addresses of the brokers",
+                Type.TEXT,
+                Use.CONTENT,
+                of(
+                        Access.Addresses.class,
+                        (listener, addresses) ->
+                                addresses.via() == Access.Via.NOTHING ? String.join(" ", addresses.each()) : null));
+        rows.add(
+                "and " + VALUES + ".enabled (eq " + VALUES + ".type \"NodePort\") (not " + VALUES + ".host)",
+                "node ports at the address of each node",
+                Type.FLAG,
+                Use.FALLBACK,
+                layout -> StartScripts.needsNodeIp(layout.brokers()));
+        if (rows.isValue(TlsSwitch.ENABLED)) {
+            derivedOfCertificate(rows);
+        }
+        if (rows.isValue("externalAccess.brokerHost")) {
+            derivedOfBalancers(rows);
+        }
+    }
+
+    private static void derivedOfCertificate(DerivedRows rows) {
+        rows.all()
+                .add(SecurityValues.otherHosts(
+                        addresses -> rows.include("externalHosts", "(list $ " + addresses + ")")));
+        for (boolean addresses : List.of(false, true)) {
+            rows.add(
+                    rows.include("externalHosts", "(list $ " + addresses + ")") + " | fromJsonArray",
+                    (addresses ? "IP addresses" : "names") + " for clients outside",
+                    // Few probes have IP addresses, too few to tell a range from a condition.
+                    addresses ? Type.TREES : Type.LIST,
+                    Use.FALLBACK,
+                    layout -> TlsSecret.outside(layout, TlsSecret.CLUSTER).stream()
+                            .filter(host -> TlsSecret.isIpAddress(host) == addresses)
+                            .toList());
+        }
+    }
+
+    private static void derivedOfBalancers(DerivedRows rows) {
+        String all = "(" + rows.include("balancers", "$") + " | fromJson).";
+        rows.add(
+                all + "hosts",
+                "host names of the brokers",
+                Type.LIST,
+                Use.CONTENT,
+                ofEach((brokers, ordinal, listener) -> TlsSecret.host(Outside.address(brokers, ordinal, listener))));
+        rows.add(
+                all + "annotations",
+                "annotations of the brokers",
+                Type.TREES,
+                Use.CONTENT,
+                ofEach(Outside::annotations));
+        rows.add(
+                all + "bootstrap",
+                "host name for bootstrapping",
+                Type.TEXT,
+                Use.CONTENT,
+                ofBalancers((brokers, listener) -> TlsSecret.host(
+                        Outside.bootstrap(brokers.cluster(), listener).orElseThrow())));
+        rows.add(
+                all + "inShell",
+                "host name of a broker",
+                Type.TEXT,
+                Use.CONTENT,
+                ofBalancers((brokers, listener) -> listener.access() instanceof Access.Addresses addresses
+                        ? TlsSecret.host(
+                                Outside.inShell(brokers, addresses.each()).orElseThrow())
+                        : "$POD_NAME." + ((Access.LoadBalancers) listener.access()).domain()));
+    }
+
+    /** A property of one broker at a listener. */
+    private interface OfBroker {
+        Object of(PodSet brokers, int ordinal, Listener listener);
+    }
+
+    private static Function<Layout, Object> ofEach(OfBroker item) {
+        return ofBalancers(
+                (brokers, listener) -> IntStream.range(0, brokers.group().count())
+                        .mapToObj(ordinal -> item.of(brokers, ordinal, listener))
+                        .toList());
+    }
+
+    /** A function of the listener with load balancers; null if there is none. */
+    private static Function<Layout, Object> ofBalancers(BiFunction<PodSet, Listener, Object> of) {
+        return layout -> layout.clientListeners().stream()
+                .filter(listener -> Outside.via(listener) == Access.Via.LOAD_BALANCERS)
+                .findFirst()
+                .map(listener -> of.apply(layout.brokers(), listener))
+                .orElse(null);
+    }
+
+    /** A function of the listener for clients outside; null if it is off, or of another type. */
+    private static <A extends Access> Function<Layout, Object> of(Class<A> type, BiFunction<Listener, A, Object> of) {
+        return layout -> layout.clientListeners().stream()
+                .filter(listener -> type.isInstance(listener.access()))
+                .findFirst()
+                .map(listener -> of.apply(listener, type.cast(listener.access())))
+                .orElse(null);
+    }
+
+    @Override
+    public void variables(Variables variables) {
+        Set<Integer> taken = new TreeSet<>(ListenerRules.TAKEN_PORTS.keySet());
+        Port.of(variables.off().cluster().brokers().pods().additions()).forEach(port -> taken.add(port.number()));
+        variables.ofTemplates().put("takenPorts", taken);
+        variables.ofTemplates().put("nodeIp", StartScripts.NODE_IP_VARIABLE);
+    }
+
+    @Override
+    public boolean isGuarded() {
+        return true;
+    }
+
+    @Override
+    public Map<String, Object> fixedValues(Layout layout) {
+        return Map.of("externalAccess.enabled", Obstacle.OUTSIDE.isIn().test(layout));
     }
 }
