@@ -50,13 +50,13 @@ class ArchitectureTest {
             decorate         model layout check resources yaml
             pages            model layout config scripts containers check resources yaml config.versions
             manifests        model layout config check resources pages yaml
+            changes          records model layout facts check yaml config.versions
             chart.template   yaml
             chart.discovery  chart.template
             chart.values     records model layout rewrite config scripts containers check resources yaml chart.discovery chart.template
             chart.switches   records model layout rewrite config scripts check chart.template chart.discovery chart.values
-            chart.frame      model layout facts config scripts containers check resources yaml chart.discovery chart.values chart.switches config.versions
+            chart.frame      model layout facts config scripts containers check resources yaml chart.discovery chart.values chart.switches config.versions changes
             chart            records model layout rewrite config scripts containers resources yaml chart.template chart.discovery chart.values chart.switches chart.frame
-            changes          records model layout facts check yaml config.versions
             plan             layout facts yaml changes
             takeover         records model layout config scripts containers check yaml
             output           model layout

@@ -1,6 +1,5 @@
 package io.github.kafkak8s.changes.quorum;
 
-import static io.github.kafkak8s.changes.running.MigrationStage.CONTROLLERS;
 import static io.github.kafkak8s.changes.running.MigrationStage.DUAL_WRITE;
 import static io.github.kafkak8s.changes.running.MigrationStage.KRAFT;
 import static io.github.kafkak8s.changes.running.MigrationStage.KRAFT_BROKERS;
@@ -11,6 +10,7 @@ import io.github.kafkak8s.changes.finding.Findings;
 import io.github.kafkak8s.changes.finding.Refusal;
 import io.github.kafkak8s.changes.running.KafkaCommand;
 import io.github.kafkak8s.changes.running.MigrationStage;
+import io.github.kafkak8s.changes.running.MigrationStep;
 import io.github.kafkak8s.changes.running.RunningCluster;
 import io.github.kafkak8s.changes.running.RunningSet;
 import io.github.kafkak8s.facts.Harm;
@@ -32,51 +32,56 @@ record MigrationChange(RunningCluster before, RunningCluster after, Findings fin
         if (Set.of(old.get(), now.get()).equals(Set.of(ZOOKEEPER, KRAFT))) {
             return false;
         }
-        step(old.get(), now.get());
+        MigrationStep.between(old.get(), now.get())
+                .filter(step -> step != MigrationStep.FINISH || !losesZooKeeper())
+                .ifPresentOrElse(this::explain, () -> refuse(old.get(), now.get()));
         return true;
     }
 
-    private void step(MigrationStage old, MigrationStage now) {
-        if (old == ZOOKEEPER && now == CONTROLLERS) {
-            findings.afterwards(
-                    Effect.DYNAMIC, "Wait until the controller pods are ready. Then continue with Phase.DUAL_WRITE.");
-        } else if (old == CONTROLLERS && now == DUAL_WRITE) {
-            findings.afterwards(
-                    Effect.DYNAMIC,
-                    "The controllers copy the metadata soon after all brokers have restarted. When"
-                            + " the following command prints a line, continue with Phase.KRAFT_BROKERS.",
-                    isCopied());
-        } else if (old == DUAL_WRITE && now == KRAFT_BROKERS) {
-            findings.first(
-                    Effect.ROLLING_RESTART,
-                    "Apply this phase only when the following command prints a line."
-                            + " Otherwise, all partitions on the brokers become unavailable.",
-                    isCopied());
-            findings.afterwards(
-                    Effect.DYNAMIC,
-                    "The brokers now run without ZooKeeper. Until you apply"
-                            + " Phase.KRAFT, you can go back to Phase.DUAL_WRITE.");
-        } else if (old == KRAFT_BROKERS && now == KRAFT && losesZooKeeper()) {
-            refuse(old, now);
-        } else if (old == KRAFT_BROKERS && now == KRAFT) {
-            findings.first(
-                    Effect.ONE_WAY,
-                    "You cannot undo this phase. Apply it only when all brokers have restarted.",
-                    before.sets().values().stream()
-                            .filter(RunningSet::isBroker)
-                            .map(set -> "kubectl rollout status -n " + set.namespace() + " statefulset/" + set.name())
-                            .toArray(String[]::new));
-            findings.afterwards(
-                    Effect.DYNAMIC,
-                    "Once all controllers have restarted, ZooKeeper is no longer needed."
-                            + " Then replace KRaft.migration(…) with its KRaft.dedicated(…).");
-        } else if (old == KRAFT_BROKERS && now == DUAL_WRITE) {
-            findings.note(
-                    Effect.ROLLING_RESTART, "The brokers switch back to ZooKeeper, which still has all metadata.");
-        } else if (old == DUAL_WRITE && now == ZOOKEEPER) {
-            back();
-        } else if (old != CONTROLLERS || now != ZOOKEEPER) {
-            refuse(old, now);
+    private void explain(MigrationStep step) {
+        switch (step) {
+            case START_CONTROLLERS ->
+                findings.afterwards(
+                        Effect.DYNAMIC,
+                        "Wait until the controller pods are ready. Then continue with Phase.DUAL_WRITE.");
+            case COPY_METADATA ->
+                findings.afterwards(
+                        Effect.DYNAMIC,
+                        "The controllers copy the metadata soon after all brokers have restarted. When"
+                                + " the following command prints a line, continue with Phase.KRAFT_BROKERS.",
+                        isCopied());
+            case MOVE_BROKERS -> {
+                findings.first(
+                        Effect.ROLLING_RESTART,
+                        "Apply this phase only when the following command prints a line."
+                                + " Otherwise, all partitions on the brokers become unavailable.",
+                        isCopied());
+                findings.afterwards(
+                        Effect.DYNAMIC,
+                        "The brokers now run without ZooKeeper. Until you apply"
+                                + " Phase.KRAFT, you can go back to Phase.DUAL_WRITE.");
+            }
+            case FINISH -> {
+                findings.first(
+                        Effect.ONE_WAY,
+                        "You cannot undo this phase. Apply it only when all brokers have restarted.",
+                        before.sets().values().stream()
+                                .filter(RunningSet::isBroker)
+                                .map(set ->
+                                        "kubectl rollout status -n " + set.namespace() + " statefulset/" + set.name())
+                                .toArray(String[]::new));
+                findings.afterwards(
+                        Effect.DYNAMIC,
+                        "Once all controllers have restarted, ZooKeeper is no longer needed."
+                                + " Then replace KRaft.migration(…) with its KRaft.dedicated(…).");
+            }
+            case MOVE_BROKERS_BACK ->
+                findings.note(
+                        Effect.ROLLING_RESTART, "The brokers switch back to ZooKeeper, which still has all metadata.");
+            case REVERT -> back();
+            case REMOVE_IDLE_CONTROLLERS -> {
+                // The controllers have no metadata yet.
+            }
         }
     }
 

@@ -61,6 +61,7 @@ final class FrameContext {
         new FrameStorage(layout, values, helm).putTo(context);
         new FrameSettings(layout).putTo(context);
         context.put("guard", FrameUpgrades.of(layout, helm));
+        FrameMigration.putTo(context);
         context.put("logs", OwnLogRules.forChart(layout));
         names(context);
         pods(context);

@@ -22,12 +22,12 @@ after by name, each with the files of its pods, their static volumes, NetworkPol
 {{- $from := include "[= prefix =].phase" .before }}
 {{- $to := include "[= prefix =].phase" .after }}
 {{- $step := print $from $to }}
-{{- $moves := and $from $to (ne $from $to) (not (has $step (list "04" "40"))) }}
+{{- $moves := and $from $to (ne $from $to) (not (has $step (list "[= phase.ZOOKEEPER =][= phase.KRAFT =]" "[= phase.KRAFT =][= phase.ZOOKEEPER =]"))) }}
 [% if guard.phases() %]
 {{- if $moves }}
-{{- if has $step (list "23" "34" "20") }}
+{{- if has $step [= stepsWithPreparation =] }}
 {{- $harms = append $harms (list "coordination" $release.Name "this upgrade starts the next phase of the migration from ZooKeeper to KRaft, or reverts the migration. First complete the steps that \"mvn kafka-k8s:plan\" lists, or brokers may start without their data") }}
-{{- else if not (has $step (list "01" "12" "32" "10")) }}
+{{- else if not (has $step [= stepsWithoutPreparation =]) }}
 {{- $harms = append $harms (list "coordination" $release.Name "this upgrade skips a phase of the migration between ZooKeeper and KRaft, so brokers would start without their data. Apply one phase at a time") }}
 {{- end }}
 {{- end }}
@@ -228,7 +228,7 @@ after by name, each with the files of its pods, their static volumes, NetworkPol
 {{- range $name, $running := .before }}
 {{- $component := get ($running.set.metadata.labels | default dict) "app.kubernetes.io/component" }}
 {{- /* What another coordination leaves behind is said already, and after a migration nobody needs ZooKeeper. */}}
-{{- $left := or $moves (ne $quorum.kind $next.kind) (and (eq $step "44") (eq $component "zookeeper")) }}
+{{- $left := or $moves (ne $quorum.kind $next.kind) (and (eq $step "[= phase.KRAFT =][= phase.KRAFT =]") (eq $component "zookeeper")) }}
 {{- if not (or (hasKey $.after $name) (and $left (has $component (list "controller" "zookeeper")))) }}
 {{- $old := include "[= prefix =].facts" $running | fromJson }}
 {{- if include "[= prefix =].held" (list $.emptied $old 0 $release.Namespace "") | or (not $old.broker) }}
@@ -306,7 +306,7 @@ which on they go; the namespace; what to do otherwise.
 {{- end }}
 
 {{- /*
-How far a migration is, from 0, ZooKeeper, to 4, KRaft; nothing for brokers that are controllers. Argument: StatefulSets by name, each with the
+How far a migration is, from [= phase.ZOOKEEPER =], ZooKeeper, to [= phase.KRAFT =], KRaft; nothing for brokers that are controllers. Argument: StatefulSets by name, each with the
 files of its pods.
 */}}
 {{- define "[= prefix =].phase" -}}
@@ -322,9 +322,9 @@ files of its pods.
 {{- end }}
 {{- $migrates := "zookeeper.metadata.migration.enable" }}
 {{- if hasKey $brokers "zookeeper.connect" }}
-{{- if not $controllers }}0{{ else if hasKey $brokers $migrates }}2{{ else }}1{{ end }}
+{{- if not $controllers }}[= phase.ZOOKEEPER =]{{ else if hasKey $brokers $migrates }}[= phase.DUAL_WRITE =]{{ else }}[= phase.CONTROLLERS =]{{ end }}
 {{- else if and $brokers $controllers }}
-{{- if hasKey $controllers $migrates }}3{{ else }}4{{ end }}
+{{- if hasKey $controllers $migrates }}[= phase.KRAFT_BROKERS =]{{ else }}[= phase.KRAFT =]{{ end }}
 {{- end }}
 {{- end }}
 
