@@ -70,7 +70,7 @@ final class FrameContext {
         return context;
     }
 
-    /** What keeps the metadata, after "Kafka 4.3.1". */
+    /** The words after "Kafka 4.3.1" that name the store of the metadata. */
     private String coordination() {
         if (helm.isSwitch("controller.enabled")) {
             return "with KRaft";
@@ -172,7 +172,7 @@ final class FrameContext {
         return pages;
     }
 
-    /** What companions and monitoring need, and nobody else makes. */
+    /** The prerequisites of companions, listeners and monitoring that the chart does not create. */
     private List<String> needed() {
         List<String> needed = new ArrayList<>();
         if (cluster.monitoring().hasAlerts() || cluster.monitoring().discovery() == Discovery.POD_MONITOR) {

@@ -187,7 +187,7 @@ final class ExternalAccessSwitch implements Switch {
                         List.of(),
                         (before, maps) ->
                                 option(ServiceSettings::brokerAnnotations).apply(before, byKey(maps)));
-        // After the rows above, which need load balancers with a domain.
+        // This row comes last, because it replaces the load balancers that the rows above change.
         rows.at("brokerHost", "host name of each broker")
                 .doc(
                         "First part of each broker's host name in the domain, such as kafka-{id}. {id} stands for the broker's node ID."

@@ -78,9 +78,7 @@ final class TlsSwitch implements Switch {
     public void rows(Rows ordinary, KafkaCluster fully) {
         Rows all = ordinary.after("certificates");
         ordinary.remove("certificates");
-        if (ordinary.has("superUsers")) {
-            ordinary.require("superUsers", ENABLED);
-        }
+        ordinary.require("superUsers", ENABLED);
         all.at(ENABLED, "TLS")
                 .doc(
                         "Whether to encrypt all connections. Clients then log in with SCRAM-SHA-512, and need ACLs. Also set generated, issuer or existingSecret.")

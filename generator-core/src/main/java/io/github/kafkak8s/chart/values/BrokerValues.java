@@ -28,7 +28,7 @@ import java.util.function.BiFunction;
 
 /** The values of the brokers that other pods do not have. */
 final class BrokerValues {
-    /** What rules allow for a cluster. */
+    /** The largest number of brokers that the rules allow. */
     private static final long MOST = 1000;
 
     private final Rows rows;

@@ -80,7 +80,7 @@ public final class ChartValues {
         return cluster.brokers().pods().resources().memory().compareTo(SmallProfile.MEMORY) <= 0;
     }
 
-    /** What the paths of a pod set's own values begin with: nothing for brokers, whose values are at the top. */
+    /** The prefix of the paths of a pod set's own values. It is empty for brokers, whose values are at the top. */
     public static String section(PodSet.Kind kind) {
         return kind == PodSet.Kind.BROKER ? "" : kind.component() + ".";
     }
@@ -91,7 +91,7 @@ public final class ChartValues {
     }
 
     /**
-     * What the names of the chart's named templates begin with. Those of all charts of an umbrella chart are in one place, where
+     * The prefix of the names of the chart's named templates. All charts of an umbrella chart share these names, so without a prefix,
      * somebody else's {@code kafka.fullname} would replace this one's.
      */
     public static String prefix(KafkaCluster cluster) {

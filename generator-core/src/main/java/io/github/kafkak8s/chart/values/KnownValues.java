@@ -17,7 +17,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * What templates know about the values of their chart, since Helm hides values.yaml from them: the defaults, the types, the
+ * The file known-values.yaml, which templates read because Helm hides values.yaml from them. It lists the defaults, the types, the
  * names that values had in older charts, and the keys of other charts.
  */
 public final class KnownValues {

@@ -14,7 +14,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What the schema and the templates of one chart need to answer the keys of other charts. */
+/** The parts of the schema and of known-values.yaml that answer the keys of other charts. */
 public final class OtherCharts {
     private static final String CONFIG = "config.";
 
@@ -70,7 +70,7 @@ public final class OtherCharts {
         refuseDigest(find(root, "image.tag"));
     }
 
-    /** What the description decides where the chart has no value for it, by the names that rows use. */
+    /** The settings that the description fixes and the chart has no value for, by their names in other-charts.tsv. */
     private static Map<String, Object> fixed(KafkaCluster cluster, Set<String> paths, Map<String, Object> ofSwitches) {
         Layout layout = Layout.of(cluster);
         Map<String, Object> fixed = new TreeMap<>(ofSwitches);
