@@ -28,7 +28,9 @@
   <modules>
     <module>chart-templates</module>
     <module>description</module>
+    <module>pod-programs</module>
     <module>generator-core</module>
+    <module>kafka-tests</module>
     <module>archetype</module>
     <module>maven-plugin</module>
   </modules>
@@ -103,6 +105,11 @@
       <dependency>
         <groupId>io.github.kafkak8s</groupId>
         <artifactId>kafka-k8s-chart-templates</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.github.kafkak8s</groupId>
+        <artifactId>kafka-k8s-pod-programs</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -236,6 +243,17 @@
         <version>${commons.compress.version}</version>
       </dependency>
       <dependency>
+        <!-- Another version changes the programs' jars, so users' Jobs run again. The same holds for JZlib. -->
+        <groupId>org.eclipse.jdt</groupId>
+        <artifactId>ecj</artifactId>
+        <version>3.41.0</version>
+      </dependency>
+      <dependency>
+        <groupId>com.jcraft</groupId>
+        <artifactId>jzlib</artifactId>
+        <version>1.1.3</version>
+      </dependency>
+      <dependency>
         <!-- Not by its BOM, which Maven would read at every run of the plugin. -->
         <groupId>org.junit.jupiter</groupId>
         <artifactId>junit-jupiter</artifactId>
@@ -286,6 +304,12 @@
         <groupId>io.prometheus.jmx</groupId>
         <artifactId>collector</artifactId>
         <version>${jmx.collector.version}</version>
+      </dependency>
+      <!-- Only for traces, which JMX lacks: the newest that is published as a whole. -->
+      <dependency>
+        <groupId>io.prometheus</groupId>
+        <artifactId>prometheus-metrics-tracer-initializer</artifactId>
+        <version>1.6.1</version>
       </dependency>
       <dependency>
         <groupId>com.code-intelligence</groupId>
@@ -350,6 +374,7 @@
           <configuration>
             <systemPropertyVariables>
               <rootDirectory>${rootDirectory}</rootDirectory>
+              <build>${maven.build.timestamp}</build>
             </systemPropertyVariables>
           </configuration>
         </plugin>
@@ -413,6 +438,35 @@
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>build-helper-maven-plugin</artifactId>
           <version>3.6.1</version>
+          <executions>
+            <execution>
+              <!-- The samples are no modules of this build. A module that needs their descriptions gives this execution a goal. -->
+              <id>samples</id>
+              <configuration>
+                <sources>
+                  <source>../samples/company/src/main/java</source>
+                  <source>../samples/dev/src/main/java</source>
+                  <source>../samples/external/src/main/java</source>
+                  <source>../samples/fast-disks/src/main/java</source>
+                  <source>../samples/gcp-statefulset/src/main/java</source>
+                  <source>../samples/kafkacluster/src/main/java</source>
+                  <source>../samples/kraft-production/src/main/java</source>
+                  <source>../samples/laptop/src/main/java</source>
+                  <source>../samples/migrating/src/main/java</source>
+                  <source>../samples/minikube-hostpath/src/main/java</source>
+                  <source>../samples/mirrored/src/main/java</source>
+                  <source>../samples/observed/src/main/java</source>
+                  <source>../samples/ready-chart/src/main/java</source>
+                  <source>../samples/secured/src/main/java</source>
+                  <source>../samples/secured-zookeeper/src/main/java</source>
+                  <source>../samples/taken-over/src/main/java</source>
+                  <source>../samples/topics-as-code/src/main/java</source>
+                  <source>../samples/unity-pixy/src/main/java</source>
+                  <source>../samples/zookeeper-production/src/main/java</source>
+                </sources>
+              </configuration>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
@@ -666,6 +720,11 @@
             <artifactId>central-publishing-maven-plugin</artifactId>
             <version>0.12.0</version>
             <extensions>true</extensions>
+            <configuration>
+              <excludeArtifacts>
+                <artifact>kafka-k8s-kafka-tests</artifact>
+              </excludeArtifacts>
+            </configuration>
           </plugin>
         </plugins>
       </build>

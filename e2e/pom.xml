@@ -94,29 +94,6 @@
             <goals>
               <goal>add-source</goal>
             </goals>
-            <configuration>
-              <sources>
-                <source>../samples/company/src/main/java</source>
-                <source>../samples/dev/src/main/java</source>
-                <source>../samples/external/src/main/java</source>
-                <source>../samples/fast-disks/src/main/java</source>
-                <source>../samples/gcp-statefulset/src/main/java</source>
-                <source>../samples/kafkacluster/src/main/java</source>
-                <source>../samples/kraft-production/src/main/java</source>
-                <source>../samples/laptop/src/main/java</source>
-                <source>../samples/migrating/src/main/java</source>
-                <source>../samples/minikube-hostpath/src/main/java</source>
-                <source>../samples/mirrored/src/main/java</source>
-                <source>../samples/observed/src/main/java</source>
-                <source>../samples/ready-chart/src/main/java</source>
-                <source>../samples/secured/src/main/java</source>
-                <source>../samples/secured-zookeeper/src/main/java</source>
-                <source>../samples/taken-over/src/main/java</source>
-                <source>../samples/topics-as-code/src/main/java</source>
-                <source>../samples/unity-pixy/src/main/java</source>
-                <source>../samples/zookeeper-production/src/main/java</source>
-              </sources>
-            </configuration>
           </execution>
           <execution>
             <id>changes</id>

@@ -14,25 +14,9 @@
   <description>The typed description of a Kafka cluster and its rendering.</description>
 
   <properties>
-    <!-- JUnit tags, read by Surefire: a profile has the tests of the first, executions below those of the others. -->
-    <excludedGroups>scan | kafka | mirror | zookeeper | thorough</excludedGroups>
-    <products.excluded>scan | thorough</products.excluded>
-    <products.skip>${skipTests}</products.skip>
-    <!-- Each build runs all tests with the Kafka of new clusters, and these with the oldest one. -->
-    <kafka.oldest>settings</kafka.oldest>
-    <kafka.between.skip>true</kafka.between.skip>
+    <!-- JUnit tags. The profiles of the same names run these tests. -->
+    <excludedGroups>scan | thorough</excludedGroups>
   </properties>
-
-  <dependencyManagement>
-    <dependencies>
-      <!-- Only for traces, which JMX lacks: the newest that is published as a whole. -->
-      <dependency>
-        <groupId>io.prometheus</groupId>
-        <artifactId>prometheus-metrics-tracer-initializer</artifactId>
-        <version>1.6.1</version>
-      </dependency>
-    </dependencies>
-  </dependencyManagement>
 
   <dependencies>
     <dependency>
@@ -42,6 +26,12 @@
     <dependency>
       <groupId>io.github.kafkak8s</groupId>
       <artifactId>kafka-k8s-chart-templates</artifactId>
+    </dependency>
+    <dependency>
+      <!-- The core only copies the jars of these programs, and cannot call them. -->
+      <groupId>io.github.kafkak8s</groupId>
+      <artifactId>kafka-k8s-pod-programs</artifactId>
+      <scope>runtime</scope>
     </dependency>
     <dependency>
       <!-- Inside this jar, see below. -->
@@ -113,13 +103,6 @@
     <dependency>
       <groupId>org.apache.commons</groupId>
       <artifactId>commons-compress</artifactId>
-    </dependency>
-
-    <!-- What the provisioner finds in the image of the brokers, of whatever version they have. -->
-    <dependency>
-      <groupId>org.apache.kafka</groupId>
-      <artifactId>kafka-clients</artifactId>
-      <scope>provided</scope>
     </dependency>
 
     <dependency>
@@ -222,14 +205,22 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
-        <configuration>
-          <!-- These classes run in pods, which get them from mirror.jar, provisioner.jar and sidecar.jar. -->
-          <excludes>
-            <exclude>io/github/kafkak8s/mirror/**</exclude>
-            <exclude>io/github/kafkak8s/provisioner/**</exclude>
-            <exclude>io/github/kafkak8s/sidecar/**</exclude>
-          </excludes>
-        </configuration>
+        <executions>
+          <execution>
+            <!-- For the module kafka-tests. A release has no such jar. -->
+            <id>fixtures</id>
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+            <configuration>
+              <includes>
+                <include>**/*.class</include>
+                <include>junit-platform.properties</include>
+                <include>takeover/**</include>
+              </includes>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -239,10 +230,6 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <classpathDependencyExcludes>
-            <!-- Else it would come before those of the executions below. -->
-            <classpathDependencyExclude>org.apache.kafka:kafka-clients</classpathDependencyExclude>
-          </classpathDependencyExcludes>
           <forkCount>2</forkCount>
           <!-- The tests of the chart take longest. At the end, one of them would run alone. -->
           <runOrder>alphabetical</runOrder>
@@ -250,223 +237,11 @@
             <!-- Helm's library is written in Go. With fewer collections of garbage, its tests take an eighth less CPU time. -->
             <GOGC>400</GOGC>
           </environmentVariables>
+          <systemPropertyVariables>
+            <!-- A folder for each run, so that no chart outlives a change. -->
+            <charts>${project.build.directory}/charts/${maven.build.timestamp}</charts>
+          </systemPropertyVariables>
         </configuration>
-        <!-- What the goldens hold, read by the products themselves: each line has a class path of its own, behind that of all
-             tests. Two executions with one suffix are the same for Surefire, which skips the second. -->
-        <executions>
-          <execution>
-            <id>default-test</id>
-            <configuration>
-              <systemPropertyVariables>
-                <!-- Of each run, so that no chart outlives a change. -->
-                <charts>${project.build.directory}/charts/${maven.build.timestamp}</charts>
-              </systemPropertyVariables>
-            </configuration>
-          </execution>
-          <execution>
-            <id>kafka-3.9</id>
-            <goals>
-              <goal>test</goal>
-            </goals>
-            <configuration>
-              <reportNameSuffix>kafka-3.9</reportNameSuffix>
-              <groups>${kafka.oldest} | zookeeper</groups>
-              <excludedGroups>${products.excluded}</excludedGroups>
-              <skipTests>${products.skip}</skipTests>
-              <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
-              <additionalClasspathDependencies>
-                <!-- First, since Kafka brings an older one. -->
-                <additionalClasspathDependency>
-                  <groupId>org.apache.zookeeper</groupId>
-                  <artifactId>zookeeper</artifactId>
-                  <version>3.9.5</version>
-                  <exclusions>
-                    <exclusion>
-                      <groupId>commons-io</groupId>
-                      <artifactId>*</artifactId>
-                    </exclusion>
-                    <exclusion>
-                      <groupId>org.slf4j</groupId>
-                      <artifactId>*</artifactId>
-                    </exclusion>
-                  </exclusions>
-                </additionalClasspathDependency>
-                <additionalClasspathDependency>
-                  <groupId>org.apache.kafka</groupId>
-                  <artifactId>kafka_2.13</artifactId>
-                  <version>3.9.2</version>
-                </additionalClasspathDependency>
-                <additionalClasspathDependency>
-                  <groupId>ch.qos.reload4j</groupId>
-                  <artifactId>reload4j</artifactId>
-                  <version>1.2.25</version>
-                </additionalClasspathDependency>
-              </additionalClasspathDependencies>
-            </configuration>
-          </execution>
-          <execution>
-            <id>kafka-4.0</id>
-            <goals>
-              <goal>test</goal>
-            </goals>
-            <configuration>
-              <reportNameSuffix>kafka-4.0</reportNameSuffix>
-              <groups>kafka</groups>
-              <excludedGroups>${products.excluded}</excludedGroups>
-              <skipTests>${kafka.between.skip}</skipTests>
-              <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
-              <additionalClasspathDependencies>
-                <additionalClasspathDependency>
-                  <groupId>org.apache.kafka</groupId>
-                  <artifactId>kafka_2.13</artifactId>
-                  <version>4.0.2</version>
-                </additionalClasspathDependency>
-                <additionalClasspathDependency>
-                  <!-- Only the images of this line have it: its POM does not name it. -->
-                  <groupId>org.apache.logging.log4j</groupId>
-                  <artifactId>log4j-core</artifactId>
-                  <version>2.24.3</version>
-                </additionalClasspathDependency>
-              </additionalClasspathDependencies>
-            </configuration>
-          </execution>
-          <execution>
-            <id>kafka-4.1</id>
-            <goals>
-              <goal>test</goal>
-            </goals>
-            <configuration>
-              <reportNameSuffix>kafka-4.1</reportNameSuffix>
-              <groups>kafka</groups>
-              <excludedGroups>${products.excluded}</excludedGroups>
-              <skipTests>${kafka.between.skip}</skipTests>
-              <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
-              <additionalClasspathDependencies>
-                <additionalClasspathDependency>
-                  <groupId>org.apache.kafka</groupId>
-                  <artifactId>kafka_2.13</artifactId>
-                  <version>4.1.2</version>
-                </additionalClasspathDependency>
-              </additionalClasspathDependencies>
-            </configuration>
-          </execution>
-          <execution>
-            <id>kafka-4.2</id>
-            <goals>
-              <goal>test</goal>
-            </goals>
-            <configuration>
-              <reportNameSuffix>kafka-4.2</reportNameSuffix>
-              <groups>kafka</groups>
-              <excludedGroups>${products.excluded}</excludedGroups>
-              <skipTests>${kafka.between.skip}</skipTests>
-              <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
-              <additionalClasspathDependencies>
-                <additionalClasspathDependency>
-                  <groupId>org.apache.kafka</groupId>
-                  <artifactId>kafka_2.13</artifactId>
-                  <version>4.2.2</version>
-                </additionalClasspathDependency>
-              </additionalClasspathDependencies>
-            </configuration>
-          </execution>
-          <execution>
-            <id>kafka-4.3</id>
-            <goals>
-              <goal>test</goal>
-            </goals>
-            <configuration>
-              <reportNameSuffix>kafka-4.3</reportNameSuffix>
-              <groups>kafka</groups>
-              <excludedGroups>${products.excluded}</excludedGroups>
-              <skipTests>${kafka.between.skip}</skipTests>
-              <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
-              <additionalClasspathDependencies>
-                <additionalClasspathDependency>
-                  <groupId>org.apache.kafka</groupId>
-                  <artifactId>kafka_2.13</artifactId>
-                  <version>4.3.2</version>
-                </additionalClasspathDependency>
-              </additionalClasspathDependencies>
-            </configuration>
-          </execution>
-          <execution>
-            <id>kafka-4.4</id>
-            <goals>
-              <goal>test</goal>
-            </goals>
-            <configuration>
-              <reportNameSuffix>kafka-4.4</reportNameSuffix>
-              <!-- Its tests wait for servers most of the time. The longest begin with the last letters. -->
-              <forkCount>3</forkCount>
-              <runOrder>reversealphabetical</runOrder>
-              <groups>kafka</groups>
-              <excludedGroups>${products.excluded}</excludedGroups>
-              <skipTests>${products.skip}</skipTests>
-              <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
-              <additionalClasspathDependencies>
-                <additionalClasspathDependency>
-                  <groupId>org.apache.kafka</groupId>
-                  <artifactId>kafka_2.13</artifactId>
-                  <version>4.4.0</version>
-                </additionalClasspathDependency>
-              </additionalClasspathDependencies>
-            </configuration>
-          </execution>
-          <!-- MirrorMaker has its own image, so these are the versions of that image, and not those of brokers. -->
-          <execution>
-            <id>mirror-3.9</id>
-            <goals>
-              <goal>test</goal>
-            </goals>
-            <configuration>
-              <reportNameSuffix>mirror-3.9</reportNameSuffix>
-              <forkCount>1</forkCount>
-              <groups>mirror</groups>
-              <excludedGroups>${products.excluded}</excludedGroups>
-              <skipTests>${kafka.between.skip}</skipTests>
-              <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
-              <additionalClasspathDependencies>
-                <additionalClasspathDependency>
-                  <groupId>org.apache.kafka</groupId>
-                  <artifactId>kafka_2.13</artifactId>
-                  <version>3.9.1</version>
-                </additionalClasspathDependency>
-                <additionalClasspathDependency>
-                  <groupId>org.apache.kafka</groupId>
-                  <artifactId>connect-mirror</artifactId>
-                  <version>3.9.1</version>
-                </additionalClasspathDependency>
-              </additionalClasspathDependencies>
-            </configuration>
-          </execution>
-          <execution>
-            <id>mirror-4.3</id>
-            <goals>
-              <goal>test</goal>
-            </goals>
-            <configuration>
-              <reportNameSuffix>mirror-4.3</reportNameSuffix>
-              <forkCount>1</forkCount>
-              <groups>mirror</groups>
-              <excludedGroups>${products.excluded}</excludedGroups>
-              <skipTests>${products.skip}</skipTests>
-              <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
-              <additionalClasspathDependencies>
-                <additionalClasspathDependency>
-                  <groupId>org.apache.kafka</groupId>
-                  <artifactId>kafka_2.13</artifactId>
-                  <version>4.3.1</version>
-                </additionalClasspathDependency>
-                <additionalClasspathDependency>
-                  <groupId>org.apache.kafka</groupId>
-                  <artifactId>connect-mirror</artifactId>
-                  <version>4.3.1</version>
-                </additionalClasspathDependency>
-              </additionalClasspathDependencies>
-            </configuration>
-          </execution>
-        </executions>
       </plugin>
       <plugin>
         <!-- Before the jar is shaded, which hides what is in it. ClassPathIT reads the list. -->
@@ -559,34 +334,10 @@
         <artifactId>build-helper-maven-plugin</artifactId>
         <executions>
           <execution>
-            <!-- The samples have no parent of ours; the golden test renders their definitions from source. -->
             <id>samples</id>
             <goals>
               <goal>add-test-source</goal>
             </goals>
-            <configuration>
-              <sources>
-                <source>../samples/company/src/main/java</source>
-                <source>../samples/dev/src/main/java</source>
-                <source>../samples/external/src/main/java</source>
-                <source>../samples/fast-disks/src/main/java</source>
-                <source>../samples/gcp-statefulset/src/main/java</source>
-                <source>../samples/kafkacluster/src/main/java</source>
-                <source>../samples/kraft-production/src/main/java</source>
-                <source>../samples/laptop/src/main/java</source>
-                <source>../samples/migrating/src/main/java</source>
-                <source>../samples/minikube-hostpath/src/main/java</source>
-                <source>../samples/mirrored/src/main/java</source>
-                <source>../samples/observed/src/main/java</source>
-                <source>../samples/ready-chart/src/main/java</source>
-                <source>../samples/secured/src/main/java</source>
-                <source>../samples/secured-zookeeper/src/main/java</source>
-                <source>../samples/taken-over/src/main/java</source>
-                <source>../samples/topics-as-code/src/main/java</source>
-                <source>../samples/unity-pixy/src/main/java</source>
-                <source>../samples/zookeeper-production/src/main/java</source>
-              </sources>
-            </configuration>
           </execution>
         </executions>
       </plugin>
@@ -602,10 +353,7 @@
         </property>
       </activation>
       <properties>
-        <excludedGroups>kafka | mirror | zookeeper</excludedGroups>
-        <products.excluded>scan</products.excluded>
-        <kafka.oldest>kafka</kafka.oldest>
-        <kafka.between.skip>${products.skip}</kafka.between.skip>
+        <excludedGroups />
       </properties>
     </profile>
     <profile>
@@ -614,7 +362,6 @@
       <properties>
         <groups>scan</groups>
         <excludedGroups />
-        <products.skip>true</products.skip>
       </properties>
     </profile>
     <profile>

@@ -8,7 +8,7 @@ from pathlib import Path
 
 ROOT = Path(__file__).resolve().parent.parent
 MODEL = ROOT / "description/src/main/java/io/github/kafkak8s/model/KafkaVersion.java"
-POM = ROOT / "generator-core/pom.xml"
+POM = ROOT / "kafka-tests/pom.xml"
 PAGE = ROOT / "docs/tests.md"
 TABLES = ROOT / "generator-core/src/main/resources/io/github/kafkak8s/config/versions"
 
@@ -32,23 +32,24 @@ def add(version):
     return {line: "%d.%d.%d" % v for line, v in newest.items()}
 
 
-def add_execution(newest):
-    """The tests with the jars of each line: all executions are copies of the last one."""
+def add_execution(newest: dict[str, str]) -> None:
+    """Gives each line an execution with its newest version. A new line takes over the default execution."""
     pom = POM.read_text()
-    last = re.findall(r" {10}<execution>\n {12}<id>kafka-[\d.]+</id>.*?</execution>\n", pom, re.DOTALL)
+    default = re.search(r"<id>default-test</id>.*?<reportNameSuffix>kafka-([\d.]+)<", pom, re.DOTALL)[1]
+    last = list(newest)[-1]
+    if last != default:
+        block = re.findall(r" {14}<execution>\n.*?</execution>\n", pom, re.DOTALL)[-1]
+        pom = pom.replace(f">kafka-{default}<", f">kafka-{last}<")
+        pom = pom.replace(block, block + re.sub(r">kafka-[\d.]+<", f">kafka-{default}<", block))
     for line, version in newest.items():
-        if f"<id>kafka-{line}</id>" in pom:
-            pom = re.sub(rf"(<id>kafka-{re.escape(line)}</id>.*?<version>)[^<]*", rf"\g<1>{version}", pom, count=1, flags=re.DOTALL)
-        else:
-            added = re.sub(r"kafka-\d+\.\d+", f"kafka-{line}", last[-1])
-            added = re.sub(r"<version>[^<]*", f"<version>{version}", added)
-            # Each build runs only the tests of the oldest and of the newest line.
-            pom = pom.replace(last[-1], last[-1].replace("${products.skip}", "${kafka.between.skip}") + added)
+        for artifact in ("kafka_2.13", "connect-mirror"):
+            before = rf"(<reportNameSuffix>kafka-{re.escape(line)}<.*?>{re.escape(artifact)}</artifactId>\s*<version>)"
+            pom = re.sub(before + "[^<]*", rf"\g<1>{version}", pom, count=1, flags=re.DOTALL)
     POM.write_text(pom)
 
 
 def maven(*arguments):
-    command = ["mvn", "-q", "-Pquick,thorough", "-am", "-pl", "generator-core", "-Dsurefire.failIfNoSpecifiedTests=false", *arguments]
+    command = ["mvn", "-q", "-Pquick,thorough", "-am", "-pl", "kafka-tests", "-Dsurefire.failIfNoSpecifiedTests=false", *arguments]
     return subprocess.run(command, cwd=ROOT, capture_output=True, text=True)
 
 

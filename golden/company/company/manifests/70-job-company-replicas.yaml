@@ -1,7 +1,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: company-replicas-54cceb88
+  name: company-replicas-913cd7a3
   namespace: kafka
   labels:
     app.kubernetes.io/component: topics

@@ -1,7 +1,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: company-topics-b83b456f
+  name: company-topics-f5ce41cb
   namespace: kafka
   annotations:
     argocd.argoproj.io/hook: Sync

@@ -1,7 +1,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: kafka-topics-b4b14643
+  name: kafka-topics-5da0c65e
   namespace: kafka
   annotations:
     argocd.argoproj.io/hook: Sync

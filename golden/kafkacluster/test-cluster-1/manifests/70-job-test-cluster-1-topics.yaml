@@ -1,7 +1,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: test-cluster-1-topics-cc7f5bdd
+  name: test-cluster-1-topics-23fa2d8c
   namespace: default
   annotations:
     argocd.argoproj.io/hook: Sync

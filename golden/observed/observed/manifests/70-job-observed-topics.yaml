@@ -1,7 +1,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: observed-topics-789cdb61
+  name: observed-topics-6dcdcc4a
   namespace: kafka
   annotations:
     argocd.argoproj.io/hook: Sync

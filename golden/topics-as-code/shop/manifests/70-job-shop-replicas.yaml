@@ -1,7 +1,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: shop-replicas-bcd5df72
+  name: shop-replicas-1da4ec4d
   namespace: shop
   labels:
     app.kubernetes.io/component: topics

@@ -8,6 +8,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.methods;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.core.importer.Location;
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaClass;
@@ -26,8 +27,16 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /** Which packages of the library may use which others, and which other libraries. */
-@AnalyzeClasses(packages = "io.github.kafkak8s", importOptions = ImportOption.DoNotIncludeTests.class)
+@AnalyzeClasses(packages = "io.github.kafkak8s", importOptions = {ImportOption.DoNotIncludeTests.class, ArchitectureTest.WithoutPodPrograms.class})
 class ArchitectureTest {
+    /** The build keeps the programs for pods apart: the core cannot compile against them, and they cannot compile against the core. */
+    static final class WithoutPodPrograms implements ImportOption {
+        @Override
+        public boolean includes(Location location) {
+            return !location.matches(Pattern.compile(".*/kafkak8s/(mirror|provisioner|sidecar)/.*"));
+        }
+    }
+
     private static final String ROOT = "io.github.kafkak8s";
 
     /** Each line has a package, and then the packages that it may use. These must be above it. */
@@ -37,9 +46,6 @@ class ArchitectureTest {
             layout           model
             facts            layout
             rewrite          records model layout
-            mirror
-            provisioner
-            sidecar
             yaml
             config.versions  model
             config           model layout facts config.versions
@@ -106,47 +112,6 @@ class ArchitectureTest {
             .onlyDependOnClassesThat()
             .resideInAnyPackage("java..", ROOT + ".model..", ROOT + ".records..");
 
-    /** It runs where nothing else of the library is. */
-    @ArchTest
-    static final ArchRule THE_PROVISIONER_KNOWS_ONLY_WHAT_BROKERS_HAVE = classes()
-            .that()
-            .resideInAPackage(ROOT + ".provisioner..")
-            .should()
-            .onlyDependOnClassesThat()
-            .resideInAnyPackage(
-                    "java..",
-                    "javax.net.ssl",
-                    "com.fasterxml.jackson..",
-                    "org.apache.kafka.clients..",
-                    "org.apache.kafka.common..",
-                    ROOT + ".provisioner..");
-
-    @ArchTest
-    static final ArchRule THE_COMPARISON_KNOWS_ONLY_WHAT_IMAGES_HAVE = classes()
-            .that()
-            .resideInAPackage(ROOT + ".mirror..")
-            .should()
-            .onlyDependOnClassesThat()
-            .resideInAnyPackage(
-                    "java..",
-                    "com.fasterxml.jackson..",
-                    "org.apache.kafka.clients..",
-                    "org.apache.kafka.common..",
-                    ROOT + ".mirror..");
-
-    /** It runs next to the classes of the JMX exporter. */
-    @ArchTest
-    static final ArchRule THE_SIDECAR_KNOWS_ONLY_THE_JDK = room("sidecar", "sidecar");
-
-    /** Their classes are only in the jars that pods get. */
-    @ArchTest
-    static final ArchRule NOBODY_KNOWS_THE_PROGRAMS_OF_PODS = noClasses()
-            .that()
-            .resideOutsideOfPackages(ROOT + ".mirror..", ROOT + ".provisioner..", ROOT + ".sidecar..")
-            .should()
-            .dependOnClassesThat()
-            .resideInAnyPackage("org.apache.kafka..", ROOT + ".mirror..", ROOT + ".provisioner..", ROOT + ".sidecar..");
-
     @ArchTest
     static final ArchRule ONLY_ONE_ROOM_KNOWS_DEKORATE = noClasses()
             .that()
@@ -178,7 +143,7 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule ONLY_YAML_KNOWS_JACKSON = noClasses()
             .that()
-            .resideOutsideOfPackages(ROOT + ".yaml", ROOT + ".mirror..", ROOT + ".provisioner..")
+            .resideOutsideOfPackage(ROOT + ".yaml")
             .should()
             .dependOnClassesThat()
             .resideInAPackage("com.fasterxml.jackson..");
@@ -186,7 +151,7 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule ONLY_OUTPUT_TOUCHES_FILES = noClasses()
             .that()
-            .resideOutsideOfPackages(ROOT + ".output", ROOT + ".mirror..", ROOT + ".provisioner..", ROOT + ".sidecar..")
+            .resideOutsideOfPackage(ROOT + ".output")
             .should()
             .dependOnClassesThat(resideInAnyPackage("java.nio.file..")
                     .or(DescribedPredicate.describe(

@@ -6,10 +6,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.Base64;
 
-/**
- * The programs that pods run: packages of this library, compiled. They are resources, so that every build of this library has the
- * same bytes, whatever its compiler; a test compares them with the sources.
- */
+/** The programs that pods run. The module pod-programs builds these jars, with the same bytes on every machine. */
 public enum ProgramJar {
     /** The package {@code mirror}. */
     MIRROR("mirror.jar"),
@@ -29,23 +26,27 @@ public enum ProgramJar {
         this.sha256 = Sha256.hex(bytes);
     }
 
-    /** Its name here, and in the ConfigMap. */
+    /** The name of the jar, and its key in the ConfigMap. */
     public String file() {
         return file;
     }
 
-    /** The jar, as {@code binaryData} has it. */
+    /** The jar in Base64, for {@code binaryData}. */
     public String base64() {
         return base64;
     }
 
-    /** Its SHA-256, as {@code sha256sum} prints it. */
+    /** The jar's SHA-256, as {@code sha256sum} prints it. */
     public String sha256() {
         return sha256;
     }
 
     private static byte[] read(String file) {
-        try (InputStream jar = ProgramJar.class.getResourceAsStream(file)) {
+        try (InputStream jar = ProgramJar.class.getResourceAsStream("/io/github/kafkak8s/programs/" + file)) {
+            if (jar == null) {
+                throw new IllegalStateException(
+                        file + " is not on the class path. Add kafka-k8s-pod-programs, or build that module with Maven.");
+            }
             return jar.readAllBytes();
         } catch (IOException e) {
             throw new UncheckedIOException(e);

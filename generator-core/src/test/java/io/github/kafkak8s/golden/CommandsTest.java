@@ -47,6 +47,7 @@ class CommandsTest {
             "it.test",
             "jqwik.tries.default",
             "skipTests",
+            "surefire.failIfNoSpecifiedTests",
             "test");
 
     private static String plugin;
@@ -62,7 +63,7 @@ class CommandsTest {
             all(IN_POM, Files.readString(Samples.root().resolve(pom))).forEach(properties::add);
         }
         classes = new HashSet<>();
-        for (String module : List.of("generator-core", "maven-plugin", "e2e")) {
+        for (String module : List.of("generator-core", "kafka-tests", "maven-plugin", "e2e")) {
             all(READ, sources(module + "/src/test"))
                     .filter(text -> !text.startsWith("kafka-k8s."))
                     .forEach(properties::add);

@@ -1,6 +1,5 @@
 package io.github.kafkak8s.products;
 
-import io.github.kafkak8s.products.Reflection.ProductException;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;

@@ -44,13 +44,11 @@ public record PodFiles(
 
     private static final YAMLMapper YAML = new YAMLMapper();
 
-    /** Many tests ask for both. */
+    /** Cached, because many tests read all goldens. */
     private static List<PodFiles> goldens;
 
-    private static List<PodFiles> samples;
-
     /** Those of all goldens. */
-    static List<PodFiles> all() throws IOException {
+    public static List<PodFiles> all() throws IOException {
         goldens = goldens == null ? readAll() : goldens;
         return goldens;
     }
@@ -66,38 +64,9 @@ public record PodFiles(
     }
 
     /** Those of all goldens whose pods run the line of a version, such as 4.3 of 4.3.2. */
-    static List<PodFiles> of(String product, String version) throws IOException {
+    public static List<PodFiles> of(String product, String version) throws IOException {
         String line = product + ":" + version.substring(0, version.lastIndexOf('.') + 1);
         return all().stream().filter(pod -> pod.product().startsWith(line)).toList();
-    }
-
-    /** Those of all samples with the Kafka on the class path, if it can run them: only Kafka 3.9 has ZooKeeper. */
-    static List<PodFiles> ofSamples() throws IOException {
-        samples = samples == null ? of(Samples.all().values()) : samples;
-        return samples;
-    }
-
-    /** Those of the samples, and of descriptions with other settings. */
-    static List<PodFiles> ofServers() throws IOException {
-        List<PodFiles> bases = of(ServerBases.all().values());
-        assertThat(bases)
-                .as("ConfigMaps of descriptions that each line of Kafka can run")
-                .hasSize(5);
-        return Stream.concat(ofSamples().stream(), bases.stream()).toList();
-    }
-
-    private static List<PodFiles> of(Collection<KafkaCluster> descriptions) throws IOException {
-        KafkaVersion version = KafkaVersion.of(KafkaJars.version());
-        List<PodFiles> all = new ArrayList<>();
-        for (KafkaCluster description : descriptions) {
-            KafkaCluster cluster = description.version(version);
-            if (Check.problems(cluster).isEmpty()) {
-                of(cluster).stream()
-                        .filter(files -> files.has("server.properties"))
-                        .forEach(all::add);
-            }
-        }
-        return all;
     }
 
     /** Those of a description. */
@@ -116,26 +85,26 @@ public record PodFiles(
                 .toList();
     }
 
-    boolean has(String file) {
+    public boolean has(String file) {
         return files.containsKey(file);
     }
 
-    String text(String file) {
+    public String text(String file) {
         return files.get(file);
     }
 
     /** Whether the pods run Kafka without ZooKeeper. */
-    boolean isKraft() {
+    public boolean isKraft() {
         return has("server.properties") && text("server.properties").contains("\nprocess.roles=");
     }
 
     /** Where a file is, for messages. */
-    String place(String file) {
+    public String place(String file) {
         return path + ": " + file;
     }
 
     /** Whose configuration differs most: the first pod and the last. */
-    List<String> pods() {
+    public List<String> pods() {
         return Stream.of(0, replicas - 1)
                 .distinct()
                 .map(ordinal -> statefulSet + "-" + ordinal)
@@ -143,7 +112,7 @@ public record PodFiles(
     }
 
     /** With a mistake in one file. */
-    PodFiles damaged(String file, String good, String bad) {
+    public PodFiles damaged(String file, String good, String bad) {
         if (!text(file).contains(good)) {
             throw new IllegalArgumentException(place(file) + " has no \"" + good + "\"");
         }

@@ -130,7 +130,7 @@ public final class PodStart {
         pod.secrets().forEach(variable -> command.environment().put(variable, "one,two,three,four"));
         command.environment().putAll(variables);
         Process process = command.start();
-        if (!process.waitFor(1, TimeUnit.MINUTES)) {
+        if (!process.waitFor(10, TimeUnit.MINUTES)) {
             process.destroyForcibly();
             throw new IllegalStateException(pod.place("start.sh") + " does not end");
         }

@@ -26,7 +26,7 @@ public final class PropertiesFile {
     }
 
     /** Without the section of keys that only plugins know. */
-    static String withoutPlugins(String text) {
+    public static String withoutPlugins(String text) {
         int from = text.indexOf(PLUGINS);
         int to = text.indexOf("\n\n", from + 1);
         return from < 0 ? text : text.substring(0, from) + (to < 0 ? "" : text.substring(to));

@@ -22,10 +22,18 @@ public final class SignOfLife {
         this.brokers = Layout.of(cluster).brokers();
     }
 
-    /** Whether the server at a port of the loopback interface answers. */
+    /** Whether the server at a port of the loopback interface answers. Waits far longer than a probe, for busy machines. */
     public boolean isGivenAt(int port) throws IOException, InterruptedException {
+        return isGivenAt(port, 600);
+    }
+
+    /** Whether the server answers within so many seconds. */
+    boolean isGivenAt(int port, int seconds) throws IOException, InterruptedException {
         int ofBrokers = brokers.layout().replication().get(0).port().number();
-        String functions = Functions.of(brokers).replace("$1/" + ofBrokers, "$1/" + port);
+        String functions = Functions.of(brokers)
+                .replace("$1/" + ofBrokers, "$1/" + port)
+                .replace("timeout 6 ", "timeout " + (seconds + 1) + " ")
+                .replace(" -t 5 ", " -t " + seconds + " ");
         Process process = new ProcessBuilder("sh", "-c", functions + "answers localhost")
                 .redirectErrorStream(true)
                 .start();

@@ -1,2 +1,2 @@
-/** What the goldens hold, read by those who read it in a cluster: Kafka, ZooKeeper, shells, the JMX exporter, Log4j. */
+/** Shells, JVMs and the JMX exporter run the rendered files. The tests that need Kafka are in the module kafka-tests. */
 package io.github.kafkak8s.products;

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** One call of the goal, with its parameters. */
-record Attempt(
+public record Attempt(
         String objects,
         String meta,
         Set<String> accepted,
@@ -21,7 +21,7 @@ record Attempt(
     }
 
     /** With one of the small cases, whose three pods have the ids 0 to 2. */
-    static Attempt ofCase(String name) {
+    public static Attempt ofCase(String name) {
         return of("cases/" + name).ids("kafka", 0, 1, 2);
     }
 
@@ -63,7 +63,7 @@ record Attempt(
         return new Attempt(objects, meta, accepted, instance, namespace, true);
     }
 
-    Import.Result run() {
+    public Import.Result run() {
         return Import.of(new Import.Request(
                 objects,
                 Optional.of(meta).filter(text -> !text.isEmpty()),

@@ -1,0 +1,137 @@
+package io.github.kafkak8s.kafka.running;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.kafkak8s.config.monitoring.Alerts;
+import io.github.kafkak8s.config.monitoring.Dashboard;
+import io.github.kafkak8s.containers.ConfigFiles;
+import io.github.kafkak8s.layout.Layout;
+import io.github.kafkak8s.model.Brokers;
+import io.github.kafkak8s.model.KafkaCluster;
+import io.github.kafkak8s.model.KafkaVersion;
+import io.github.kafkak8s.model.Metrics;
+import io.github.kafkak8s.products.JmxExporter;
+import io.github.kafkak8s.kafka.KafkaJars;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import javax.management.JMException;
+import javax.management.MBeanServer;
+import javax.management.ObjectName;
+import org.apache.kafka.clients.admin.Admin;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What alerts and panels say of a broker is true where a controller runs in the same process. */
+@Tag("thorough")
+class CombinedNodeMetricsTest {
+    private static final Pattern METRIC = Pattern.compile("[a-z_0-9]+(?=\\{)");
+    private static final String IDLE = "kafka_server_kafkarequesthandlerpool_";
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void metricsAreThoseOfTheBroker() throws Exception {
+        KafkaCluster description = KafkaCluster.named("shop")
+                .version(KafkaVersion.of(KafkaJars.version()))
+                .brokers(Brokers.of(1).config(c -> c.set("client.quota.callback.class", SlowQuotas.class.getName())))
+                .metrics(Metrics.javaAgent())
+                .monitoring(m -> m.alerts().dashboard());
+        Layout layout = Layout.of(description);
+        try (LocalCluster cluster =
+                LocalCluster.start(description, Files.createDirectories(folder.resolve("claims")))) {
+            assertThat(cluster.complaints()).isEmpty();
+
+            List<String> series =
+                    JmxExporter.collect(ConfigFiles.of(layout.brokers()).get("jmx-exporter.yaml"));
+            assertThat(names(series))
+                    .containsAll(used(Alerts.of(layout) + Dashboard.of(layout).toString()));
+            assertThat(series)
+                    .anyMatch(line -> line.startsWith("kafka_server_socketserver_io_wait_ratio{listener=\"CLIENT\""))
+                    .anyMatch(line ->
+                            line.startsWith("kafka_server_socketserver_io_wait_ratio{listener=\"REPLICATION\""));
+
+            Map<String, Double> idle = whileBusy(cluster.brokers().get(0).address());
+            String alert = Alerts.of(layout).stream()
+                    .filter(one -> one.name().equals("KafkaRequestHandlersBusy"))
+                    .findFirst()
+                    .orElseThrow()
+                    .expression();
+            String meter =
+                    used(alert).stream().filter(idle::containsKey).findFirst().orElseThrow();
+            double controller = alert.contains(" - count by (pod) (kafka_controller_") ? 1 : 0;
+            assertThat(idle.get(meter) - controller).as("%s of %s", meter, idle).isLessThan(0.2);
+            assertThat(idle.get(IDLE + "requesthandleravgidlepercent"))
+                    .as("includes the controller")
+                    .isGreaterThan(0.4);
+        }
+    }
+
+    private static Set<String> used(String expressions) {
+        return METRIC.matcher(expressions).results().map(MatchResult::group).collect(Collectors.toSet());
+    }
+
+    private static Set<String> names(List<String> series) {
+        return series.stream().map(line -> line.split("[{ ]", 2)[0]).collect(Collectors.toSet());
+    }
+
+    /** For how much of the time request handlers are idle, by the name of the metric, while clients ask for more than the broker can do. */
+    private static Map<String, Double> whileBusy(String address) throws JMException, InterruptedException {
+        ExecutorService clients = Executors.newCachedThreadPool();
+        try {
+            for (int i = 0; i < 6; i++) {
+                clients.execute(() -> ask(address));
+            }
+            TimeUnit.SECONDS.sleep(3);
+            long start = System.nanoTime();
+            Map<String, Long> before = idleNanos();
+            TimeUnit.SECONDS.sleep(5);
+            Map<String, Long> after = idleNanos();
+            double nanos = System.nanoTime() - start;
+            Map<String, Double> idle = new TreeMap<>();
+            after.forEach((name, count) -> idle.put(name, (count - before.get(name)) / nanos));
+            return idle;
+        } finally {
+            clients.shutdownNow();
+        }
+    }
+
+    private static void ask(String address) {
+        Admin admin = Admin.create(Map.of("bootstrap.servers", address, "client.id", SlowQuotas.CLIENT));
+        try {
+            while (true) {
+                admin.listTopics().names().get();
+            }
+        } catch (InterruptedException | ExecutionException e) {
+            // The test has its figures.
+        } finally {
+            admin.close(Duration.ZERO);
+        }
+    }
+
+    /** Kafka's meters count the idle time of a pool; the exporter reads their rate, which needs minutes to follow. */
+    private static Map<String, Long> idleNanos() throws JMException {
+        MBeanServer beans = ManagementFactory.getPlatformMBeanServer();
+        Map<String, Long> counts = new TreeMap<>();
+        for (ObjectName bean : beans.queryNames(new ObjectName("kafka.server:type=KafkaRequestHandlerPool,*"), null)) {
+            counts.put(IDLE + bean.getKeyProperty("name").toLowerCase(Locale.ROOT), (Long)
+                    beans.getAttribute(bean, "Count"));
+        }
+        return counts;
+    }
+}

@@ -1,0 +1,111 @@
+package io.github.kafkak8s.kafka.running;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.kafkak8s.changes.catalogue.Catalogue;
+import io.github.kafkak8s.changes.catalogue.Change;
+import io.github.kafkak8s.changes.catalogue.Fate;
+import io.github.kafkak8s.chart.Thorough;
+import io.github.kafkak8s.layout.Layout;
+import io.github.kafkak8s.model.KRaft;
+import io.github.kafkak8s.model.KafkaCluster;
+import io.github.kafkak8s.model.KafkaVersion;
+import io.github.kafkak8s.model.ZooKeeper;
+import io.github.kafkak8s.kafka.KafkaJars;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Kafka makes of each change in the catalogue what that says. All take minutes. {@code mvn verify} tries one change of a single
+ * broker without controllers of its own, and {@code mvn verify -Pthorough} tries all changes of such brokers.
+ * {@code -Dchanges=.*} is a pattern of the names of other changes. {@code ChangeSafetyTest} judges more changes in each build,
+ * without Kafka.
+ */
+class OldFoldersTest {
+    private static final KafkaVersion VERSION = KafkaVersion.of(KafkaJars.version());
+
+    private static final int MORE_TRIES = 4;
+
+    @TempDir
+    private static Path folder;
+
+    private static Restart restart;
+
+    @BeforeAll
+    static void prepare() {
+        restart = new Restart(folder);
+    }
+
+    /** With the version on the class path, unless it is the version that changes. */
+    static List<Change> changes() {
+        List<Change> changes = new ArrayList<>();
+        for (Change change : Catalogue.all()) {
+            boolean same = change.before().version().equals(change.after().version());
+            boolean possible = same
+                    ? VERSION.supportsZooKeeper() || !(change.before().coordination() instanceof ZooKeeper)
+                    : change.after().version().line().equals(VERSION.line());
+            if (possible && isAskedFor(change)) {
+                KafkaCluster before = same ? change.before().version(VERSION) : change.before();
+                changes.add(new Change(
+                        change.name(),
+                        light(before, change.after()),
+                        light(change.after().version(VERSION), before),
+                        change.refused(),
+                        change.fate(),
+                        change.advice()));
+            }
+        }
+        // Kafka that does not start takes long to say so.
+        changes.sort(Comparator.comparing(Change::fate));
+        return System.getProperty("changes") == null ? Thorough.some(changes) : changes;
+    }
+
+    @ParameterizedTest(allowZeroInvocations = true)
+    @MethodSource("changes")
+    void kafkaStartsOnTheOldFolders(Change change) throws Exception {
+        List<String> said = new ArrayList<>();
+        Fate fate = restart.fate(change, said);
+        // Which of two majorities decides first is chance: records that can be lost are lost in one of a few tries.
+        for (int more = 0; more < MORE_TRIES && fate == Fate.KEPT && change.fate() == Fate.LOST; more++) {
+            fate = restart.fate(change, said);
+        }
+
+        assertThat(fate).as("%s: %s", change, said).isEqualTo(change.fate());
+    }
+
+    /** With {@code -Dchanges.refresh}, keeps the folders of this version for the tests of others. */
+    @Test
+    void thereAreFoldersOfEachVersionThatChanges() throws Exception {
+        if (System.getProperty("changes.refresh") != null) {
+            ForeignFolders.write(VERSION.toString(), restart.left(Catalogue.SMALL.version(VERSION)));
+        }
+
+        assertThat(Catalogue.all())
+                .map(change -> ForeignFolders.archive(change.before().version().toString()))
+                .allSatisfy(archive -> assertThat(archive).exists());
+    }
+
+    private static boolean isAskedFor(Change change) {
+        String names = System.getProperty("changes");
+        return names == null
+                ? Layout.of(change.before()).brokerCount() == 1
+                        && Layout.of(change.after()).podSets().size() == 1
+                : change.name().matches(names);
+    }
+
+    /** Of controllers that stay as they are, one will do. */
+    private static KafkaCluster light(KafkaCluster cluster, KafkaCluster other) {
+        return cluster.coordination() instanceof KRaft.Dedicated
+                        && cluster.coordination().equals(other.coordination())
+                ? cluster.coordination(KRaft.dedicated(1))
+                : cluster;
+    }
+}

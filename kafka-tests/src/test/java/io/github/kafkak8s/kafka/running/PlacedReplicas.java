@@ -1,0 +1,89 @@
+package io.github.kafkak8s.kafka.running;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.ExecutionException;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.common.Node;
+import org.apache.kafka.common.TopicPartitionInfo;
+import org.apache.kafka.common.config.ConfigResource;
+
+/** Where a running Kafka has its replicas. */
+final class PlacedReplicas implements AutoCloseable {
+    private final Admin admin;
+
+    PlacedReplicas(String bootstrap) {
+        admin = Admin.create(Map.of("bootstrap.servers", bootstrap));
+    }
+
+    void create(String topic, int partitions, int copies) throws ExecutionException, InterruptedException {
+        create(topic, partitions, copies, Map.of());
+    }
+
+    void create(String topic, int partitions, int copies, Map<String, String> settings)
+            throws ExecutionException, InterruptedException {
+        admin.createTopics(List.of(new NewTopic(topic, partitions, (short) copies).configs(settings)))
+                .all()
+                .get();
+    }
+
+    TopicPartitionInfo firstPartition(String topic) throws ExecutionException, InterruptedException {
+        return admin.describeTopics(List.of(topic))
+                .allTopicNames()
+                .get()
+                .get(topic)
+                .partitions()
+                .get(0);
+    }
+
+    /** A topic's {@code min.insync.replicas}, e.g. {@code 2}, or {@code default 2} if it is that of the brokers. */
+    String minimum(String topic) throws ExecutionException, InterruptedException {
+        ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
+        ConfigEntry entry = admin.describeConfigs(List.of(resource))
+                .all()
+                .get()
+                .get(resource)
+                .get("min.insync.replicas");
+        return (entry.source() == ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG ? "" : "default ") + entry.value();
+    }
+
+    /** How many each broker has. */
+    Map<Integer, Integer> byBroker() throws ExecutionException, InterruptedException {
+        Map<Integer, Integer> replicas = new TreeMap<>();
+        for (TopicDescription topic : admin.describeTopics(
+                        admin.listTopics().names().get())
+                .allTopicNames()
+                .get()
+                .values()) {
+            topic.partitions()
+                    .forEach(partition -> partition.replicas().stream()
+                            .map(Node::id)
+                            .forEach(broker -> replicas.merge(broker, 1, Integer::sum)));
+        }
+        return replicas;
+    }
+
+    /** The settings that throttle a topic or a broker. */
+    Set<String> throttles(String topic, int broker) throws ExecutionException, InterruptedException {
+        Set<String> throttles = new TreeSet<>();
+        for (ConfigResource resource : List.of(
+                new ConfigResource(ConfigResource.Type.TOPIC, topic),
+                new ConfigResource(ConfigResource.Type.BROKER, Integer.toString(broker)))) {
+            admin.describeConfigs(List.of(resource)).all().get().get(resource).entries().stream()
+                    .filter(entry -> !entry.isDefault() && entry.name().contains("throttled"))
+                    .forEach(entry -> throttles.add(entry.name()));
+        }
+        return throttles;
+    }
+
+    @Override
+    public void close() {
+        admin.close();
+    }
+}

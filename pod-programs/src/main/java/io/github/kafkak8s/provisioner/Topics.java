@@ -1,0 +1,202 @@
+package io.github.kafkak8s.provisioner;
+
+import static io.github.kafkak8s.provisioner.Answers.chunks;
+import static io.github.kafkak8s.provisioner.Answers.get;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ListTopicsOptions;
+import org.apache.kafka.clients.admin.NewPartitions;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.KafkaFuture;
+import org.apache.kafka.common.errors.ReassignmentInProgressException;
+import org.apache.kafka.common.errors.TimeoutException;
+import org.apache.kafka.common.errors.TopicExistsException;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
+
+/** Topics: creates, enlarges and deletes them. */
+final class Topics {
+    private static final String PARTITIONS = "partitions";
+    private static final String REPLICATION_FACTOR = "replication.factor";
+    private static final String DELETED = "deleted";
+
+    /** For chunks only: how many partitions a topic may get from the brokers' default. */
+    private static final int DEFAULT_PARTITIONS = 50;
+
+    /** Brokers with ZooKeeper need minutes for hundreds of topics, and each request waits one. */
+    private static final long PATIENCE = TimeUnit.MINUTES.toNanos(5);
+
+    private static final long PAUSE_MILLIS = 1_000;
+
+    private final Admin admin;
+    private final Report report;
+    private final boolean hasMover;
+    private final long end;
+    private boolean outdated;
+
+    /** @param hasMover whether another Job changes replication factors */
+    Topics(Admin admin, Report report, boolean hasMover) {
+        this.admin = admin;
+        this.report = report;
+        this.hasMover = hasMover;
+        end = System.nanoTime() + (report.verifies() ? 0 : PATIENCE);
+    }
+
+    /** The replicas that the described topics need; the brokers' default is three, if there are so many. */
+    static int replicas(Collection<Description> topics, int brokers) {
+        int most = 1;
+        for (Description topic : topics) {
+            Integer factor = topic.number(REPLICATION_FACTOR);
+            most = Math.max(most, factor == null ? Math.min(3, brokers) : factor);
+        }
+        return most;
+    }
+
+    /** Plans again if the topics changed meanwhile: an earlier run may have been stopped, or its deletions go on. */
+    void provision(List<Description> described) throws InterruptedException {
+        provisionOnce(described);
+        while (outdated) {
+            Thread.sleep(PAUSE_MILLIS);
+            provisionOnce(described);
+        }
+    }
+
+    private void provisionOnce(List<Description> described) {
+        outdated = false;
+        Set<String> names =
+                get(admin.listTopics(new ListTopicsOptions().listInternal(true)).names());
+        Map<String, Description> kept = new TreeMap<>();
+        List<Description> missing = new ArrayList<>();
+        Map<String, String> deleted = new TreeMap<>();
+        for (Description topic : described) {
+            boolean exists = names.contains(topic.name());
+            if (topic.is(DELETED)) {
+                if (exists) {
+                    deleted.put(topic.name(), "deleted");
+                }
+            } else if (exists) {
+                kept.put(topic.name(), topic);
+            } else {
+                missing.add(topic);
+            }
+        }
+        for (Collection<String> chunk : chunks(deleted.keySet(), name -> 1)) {
+            report(
+                    chunk,
+                    deleted,
+                    report.verifies() ? null : admin.deleteTopics(chunk).topicNameValues());
+        }
+        create(missing);
+        Map<String, TopicDescription> found = new TreeMap<>();
+        for (var answer : admin.describeTopics(kept.keySet()).topicNameValues().entrySet()) {
+            if (succeeded(answer.getKey(), answer.getValue())) {
+                found.put(answer.getKey(), get(answer.getValue()));
+            }
+        }
+        kept.keySet().retainAll(found.keySet());
+        enlarge(kept, found);
+        Set<String> growing = ReplicationFactors.compare(admin, report, kept, found, hasMover);
+        new TopicConfigs(admin, this, growing).provision(kept);
+    }
+
+    private void create(List<Description> topics) {
+        for (List<Description> chunk : chunks(topics, Topics::records)) {
+            Map<String, String> lines = new TreeMap<>();
+            List<NewTopic> created = new ArrayList<>();
+            for (Description topic : chunk) {
+                Integer partitions = topic.number(PARTITIONS);
+                Integer factor = topic.number(REPLICATION_FACTOR);
+                created.add(new NewTopic(
+                                topic.name(),
+                                Optional.ofNullable(partitions),
+                                Optional.ofNullable(factor).map(Integer::shortValue))
+                        .configs(TopicConfigs.described(topic)));
+                lines.put(
+                        topic.name(),
+                        "created" + (partitions == null ? "" : " with " + Report.count(partitions, "partition")));
+            }
+            report(
+                    lines.keySet(),
+                    lines,
+                    report.verifies() ? null : admin.createTopics(created).values());
+        }
+    }
+
+    private static int records(Description topic) {
+        Integer partitions = topic.number(PARTITIONS);
+        return topic.lines().size() + (partitions == null ? DEFAULT_PARTITIONS : partitions);
+    }
+
+    private void enlarge(Map<String, Description> topics, Map<String, TopicDescription> found) {
+        Map<String, NewPartitions> more = new TreeMap<>();
+        Map<String, String> lines = new TreeMap<>();
+        for (Description topic : topics.values()) {
+            String name = topic.name();
+            int is = found.get(name).partitions().size();
+            Integer described = topic.number(PARTITIONS);
+            if (described != null && described > is) {
+                more.put(name, NewPartitions.increaseTo(described));
+                lines.put(name, PARTITIONS + " " + is + " -> " + described);
+            } else if (described != null && described < is) {
+                report.problem("topic " + name + ": has " + Report.count(is, "partition") + ", but the description has "
+                        + described + ". Kafka cannot remove partitions. Set partitions to " + is
+                        + ", or copy the records to a new topic");
+            }
+        }
+        for (List<String> chunk : chunks(more.keySet(), name -> more.get(name).totalCount())) {
+            Map<String, NewPartitions> request = new TreeMap<>(more);
+            request.keySet().retainAll(chunk);
+            report(
+                    chunk,
+                    lines,
+                    report.verifies() ? null : admin.createPartitions(request).values());
+        }
+    }
+
+    /** Says what Kafka did; without answers, what it would do. */
+    void report(Collection<String> topics, Map<String, String> lines, Map<String, KafkaFuture<Void>> answers) {
+        for (String topic : topics) {
+            if (answers == null || succeeded(topic, answers.get(topic))) {
+                for (String line : lines.get(topic).split("\n", -1)) {
+                    report.change("topic " + topic + ": " + line);
+                }
+            }
+        }
+    }
+
+    void problem(String topic, String sentence) {
+        report.problem("topic " + topic + ": " + sentence);
+    }
+
+    boolean verifies() {
+        return report.verifies();
+    }
+
+    /** Whether Kafka did it; if the topic is not as it was listed, there will be another round. */
+    boolean succeeded(String topic, KafkaFuture<?> answer) {
+        try {
+            get(answer);
+            return true;
+        } catch (TopicExistsException
+                | UnknownTopicOrPartitionException
+                | TimeoutException
+                | ReassignmentInProgressException e) {
+            if (System.nanoTime() < end) {
+                outdated = true;
+                return false;
+            }
+            return report.succeeded("topic " + topic, answer);
+        } catch (KafkaException e) {
+            return report.succeeded("topic " + topic, answer);
+        }
+    }
+}
