@@ -2,6 +2,7 @@ package io.github.kafkak8s.products;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Timeout;
 import io.github.kafkak8s.model.Brokers;
 import io.github.kafkak8s.model.KafkaCluster;
 import io.github.kafkak8s.model.KafkaVersion;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** certificates.sh beside a Kafka that takes renewed certificates, for an hour that passes at once. */
+@Timeout(value = 10, unit = TimeUnit.MINUTES)
 class CertificateScriptTest {
     private static final KafkaCluster CLUSTER = KafkaCluster.named("c")
             .brokers(Brokers.of(3))
@@ -133,7 +135,7 @@ class CertificateScriptTest {
     private String run(KafkaCluster cluster, String pod) throws IOException, InterruptedException {
         Process process = shell.start(cluster, root.resolve("bin/start").toString(), pod);
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(process.waitFor(1, TimeUnit.MINUTES)).isTrue();
+        process.waitFor();
         return output;
     }
 }

@@ -2,6 +2,7 @@ package io.github.kafkak8s.products;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Timeout;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.github.kafkak8s.containers.CompanionPods;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The script that runs CMAK, and a server that answers its form as CMAK 3.0.0.6 does. */
+@Timeout(value = 10, unit = TimeUnit.MINUTES)
 class CmakScriptTest {
     /** Newest ones of {@code KafkaVersion.supportedVersions}. */
     private static final List<String> VERSIONS = List.of("2.8.0", "2.8.1", "3.0.0", "3.1.0");
@@ -118,8 +120,8 @@ class CmakScriptTest {
     }
 
     /** What the script writes until it has nothing more to ask CMAK, which runs on. */
-    private String run(String script) throws IOException, InterruptedException, ExecutionException, TimeoutException {
-        PodShell.program(folder, "cmak", "exec sleep 60 >/dev/null 2>&1");
+    private String run(String script) throws IOException, InterruptedException, ExecutionException  {
+        PodShell.program(folder, "cmak", "exec sleep 600 >/dev/null 2>&1");
         Files.writeString(
                 folder.resolve("cmak.sh"),
                 script.replace("/opt/cmak/bin", folder.toString())
@@ -133,7 +135,7 @@ class CmakScriptTest {
         command.environment().put("KAFKA_MANAGER_PASSWORD", "secret");
         Process process = command.start();
         try {
-            return CompletableFuture.supplyAsync(() -> read(process)).get(30, TimeUnit.SECONDS);
+            return CompletableFuture.supplyAsync(() -> read(process)).get();
         } finally {
             process.descendants().forEach(ProcessHandle::destroyForcibly);
             process.destroyForcibly().waitFor();

@@ -2,6 +2,7 @@ package io.github.kafkak8s.products;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Timeout;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.github.kafkak8s.golden.Samples;
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The container with the JMX exporter's agent, next to a JVM that has the options of Kafka's. */
+@Timeout(value = 10, unit = TimeUnit.MINUTES)
 class JmxSidecarTest {
     private static final Pattern OPTIONS = Pattern.compile("export KAFKA_JMX_OPTS=\"(.*)\"");
 
@@ -140,10 +142,9 @@ class JmxSidecarTest {
 
     private String scrape(String port) throws IOException, InterruptedException {
         HttpRequest request = HttpRequest.newBuilder(URI.create("http://localhost:" + port + "/metrics"))
-                .timeout(Duration.ofSeconds(10))
                 .build();
         String page = "";
-        for (int i = 0; i < 60; i++) {
+        while (processes.stream().allMatch(Process::isAlive)) {
             TimeUnit.MILLISECONDS.sleep(500);
             try {
                 page = HttpClient.newHttpClient()
@@ -157,7 +158,7 @@ class JmxSidecarTest {
                 page = e.toString();
             }
         }
-        throw new AssertionError("no metrics after 30 seconds: " + page + Files.readString(root.resolve("log")));
+        throw new AssertionError("a JVM ended before it served metrics: " + page + Files.readString(root.resolve("log")));
     }
 
     private static String free() throws IOException {

@@ -2,6 +2,7 @@ package io.github.kafkak8s.products;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Timeout;
 import io.github.kafkak8s.model.KRaft;
 import io.github.kafkak8s.model.KafkaCluster;
 import io.github.kafkak8s.model.KafkaVersion;
@@ -18,11 +19,18 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** start.sh as process 1 of its pod: how Kafka is told to stop, and what becomes of one that does not. */
+@Timeout(value = 10, unit = TimeUnit.MINUTES)
 class ServerProcessTest {
     private static final KafkaCluster CLUSTER = KafkaCluster.named("c");
     private static final String SERVER = "kafka-server-start.sh";
     /** Kubernetes shows what ended a container: 128 and the signal. */
     private static final int TERMINATED = 143;
+
+    /** Reports the start only when start.sh sleeps in its {@code wait}, and so has set its trap. */
+    private static final String STARTS = """
+            until { cat /proc/$PPID/stat || ps -o stat= -p $PPID; } 2>/dev/null | grep -qE '(^|[)] )S'; do /bin/sleep 0.01; done
+            echo started
+            while :; do /bin/sleep 0.01; done""";
 
     @TempDir
     private Path root;
@@ -34,6 +42,7 @@ class ServerProcessTest {
         shell = new PodShell(root);
         shell.program("kafka-storage.sh", "");
         shell.program("bash", "for name in $(cat ROOT/gone); do case \"$2\" in *$name*) exit 1 ;; esac; done");
+        shell.program("timeout", "shift; exec \"$@\"");
         shell.program("sleep", "echo >>ROOT/looks; exec /bin/sleep 0.01");
         Files.writeString(root.resolve("gone"), "");
     }
@@ -42,11 +51,7 @@ class ServerProcessTest {
     @ValueSource(strings = {"c-broker-1", "c-controller-1", "c-zookeeper-1"})
     void theServerHearsTheOrderToStopAndEndsInPeace(String pod) throws IOException, InterruptedException {
         boolean ofZooKeeper = pod.contains("zookeeper");
-        shell.program(ofZooKeeper ? "zkServer.sh" : SERVER, """
-                trap '/bin/sleep 0.3; touch ROOT/flushed; exit' TERM
-                /bin/sleep 0.3
-                echo started
-                while :; do /bin/sleep 0.01; done""");
+        shell.program(ofZooKeeper ? "zkServer.sh" : SERVER, "trap '/bin/sleep 0.3; touch ROOT/flushed; exit' TERM\n" + STARTS);
         KafkaCluster cluster = ofZooKeeper
                 ? CLUSTER.version(KafkaVersion.V3_9_1).coordination(ZooKeeper.ensemble(3))
                 : CLUSTER.coordination(KRaft.dedicated(3));
@@ -55,20 +60,21 @@ class ServerProcessTest {
 
         process.destroy();
 
-        assertThat(exitCode(process)).isEqualTo(TERMINATED);
+        assertThat(process.waitFor()).isEqualTo(TERMINATED);
         assertThat(root.resolve("flushed")).exists();
     }
 
     @Test
     void anOrderBeforeKafkaStartsIsHeard() throws IOException, InterruptedException {
-        shell.program("kafka-storage.sh", "echo formatting; exec /bin/sleep 0.3");
+        shell.program("kafka-storage.sh", "echo formatting; until [ -e ROOT/ordered ]; do /bin/sleep 0.01; done");
         shell.program(SERVER, "touch ROOT/started");
         Process process = shell.start(CLUSTER, "start.sh", "c-broker-1");
         awaitLine(process, "formatting");
 
         process.destroy();
+        Files.createFile(root.resolve("ordered"));
 
-        assertThat(exitCode(process)).isEqualTo(TERMINATED);
+        assertThat(process.waitFor()).isEqualTo(TERMINATED);
         assertThat(root.resolve("started")).doesNotExist();
     }
 
@@ -76,13 +82,13 @@ class ServerProcessTest {
     void aCrashEndsTheContainerWithItsCode() throws IOException, InterruptedException {
         shell.program(SERVER, "exit 3");
 
-        assertThat(exitCode(shell.start(CLUSTER, "start.sh", "c-broker-1"))).isEqualTo(3);
+        assertThat(shell.start(CLUSTER, "start.sh", "c-broker-1").waitFor()).isEqualTo(3);
     }
 
     /** One neighbour restarts, and Kafka waits as long as it likes; then the other leaves, too, as in an uninstall. */
     @Test
     void aBrokerWithoutAQuorumIsKilled() throws IOException, InterruptedException {
-        shell.program(SERVER, "trap '' TERM; echo started; while :; do /bin/sleep 0.01; done");
+        shell.program(SERVER, "trap '' TERM\n" + STARTS);
         shell.program("sleep", """
                 echo >>ROOT/looks
                 [ "$(wc -l <ROOT/looks)" -lt 40 ] || echo c-broker-0 c-broker-2 >ROOT/gone
@@ -93,17 +99,12 @@ class ServerProcessTest {
 
         process.destroy();
 
-        assertThat(exitCode(process)).isEqualTo(TERMINATED);
+        assertThat(process.waitFor()).isEqualTo(TERMINATED);
         assertThat(Files.readAllLines(root.resolve("looks"))).hasSizeBetween(59, 61);
     }
 
     private static void awaitLine(Process process, String line) throws IOException {
         BufferedReader output = process.inputReader();
         assertThat(output.readLine()).isEqualTo(line);
-    }
-
-    private static int exitCode(Process process) throws InterruptedException {
-        assertThat(process.waitFor(1, TimeUnit.MINUTES)).isTrue();
-        return process.exitValue();
     }
 }

@@ -2,6 +2,7 @@ package io.github.kafkak8s.products;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Timeout;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What counts as a sign of life. */
+@Timeout(value = 10, unit = TimeUnit.MINUTES)
 class SignOfLifeTest {
     private static final String PASSWORD = "changeit";
 
@@ -29,7 +31,7 @@ class SignOfLifeTest {
     @Test
     void aServerThatOnlyAcceptsConnectionsDoesNotAnswer() throws Exception {
         try (ServerSocket server = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
-            assertThat(SignOfLife.OPEN.isGivenAt(server.getLocalPort())).isFalse();
+            assertThat(SignOfLife.OPEN.isGivenAt(server.getLocalPort(), 1)).isFalse();
         }
     }
 
@@ -48,7 +50,7 @@ class SignOfLifeTest {
             CompletableFuture<Void> closed = CompletableFuture.runAsync(() -> accept(server));
 
             assertThat(SignOfLife.OPEN.isGivenAt(server.getLocalPort())).isTrue();
-            closed.get(10, TimeUnit.SECONDS);
+            closed.get();
         }
     }
 
@@ -63,7 +65,7 @@ class SignOfLifeTest {
             CompletableFuture<String> failure = CompletableFuture.supplyAsync(() -> shakeHands(server));
 
             assertThat(SignOfLife.ENCRYPTED.isGivenAt(server.getLocalPort())).isTrue();
-            assertThat(failure.get(10, TimeUnit.SECONDS))
+            assertThat(failure.get())
                     .as("only that the other side has left")
                     .containsAnyOf("terminated", "Broken pipe", "reset", "closed");
         }

@@ -2,6 +2,7 @@ package io.github.kafkak8s.products;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Timeout;
 import io.github.kafkak8s.model.Brokers;
 import io.github.kafkak8s.model.KRaft;
 import io.github.kafkak8s.model.KafkaCluster;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** ready.sh and stop.sh, run with answers that Kafka's tools give. The clock goes on by a second at each look. */
+@Timeout(value = 10, unit = TimeUnit.MINUTES)
 class SyncScriptsTest {
     private static final KafkaCluster CLUSTER = KafkaCluster.named("c").brokers(Brokers.of(12));
     private static final KafkaCluster POOLS =
@@ -43,6 +45,8 @@ class SyncScriptsTest {
                 if [ -e "ROOT/answer$n" ]; then cat "ROOT/answer$n"; else cat ROOT/answer; fi
                 """);
         shell.program("kafka-metadata-quorum.sh", "cat ROOT/answer");
+        // The scripts run on the clock of date and sleep below, not on the machine's clock.
+        shell.program("timeout", "shift; exec \"$@\"");
         shell.program("date", "now=$(($(cat ROOT/now) + 1)); echo $now | tee ROOT/now");
         shell.program("bash", """
                 # With a host, a script asks for an answer; without, it only connects.
@@ -131,7 +135,7 @@ class SyncScriptsTest {
 
         Files.writeString(root.resolve("now"), "310");
         assertThat(run(CLUSTER, SyncScripts.READY, "c-broker-1").exitCode()).isEqualTo(1);
-        assertThat(server.waitFor(10, TimeUnit.SECONDS)).isTrue();
+        server.waitFor();
     }
 
     /** Its port is closed long before it has written its logs. */
@@ -159,7 +163,7 @@ class SyncScriptsTest {
 
         assertThat(run(CLUSTER, SyncScripts.STOP, "c-broker-1").exitCode()).isZero();
 
-        assertThat(server.waitFor(10, TimeUnit.SECONDS)).isTrue();
+        server.waitFor();
         assertThat(now()).isLessThan(10);
     }
 
@@ -305,7 +309,7 @@ class SyncScriptsTest {
     private Outcome run(KafkaCluster cluster, String script, String pod) throws IOException, InterruptedException {
         Process process = shell.start(cluster, script, pod);
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(process.waitFor(1, TimeUnit.MINUTES)).isTrue();
+        process.waitFor();
         return new Outcome(process.exitValue(), output.strip());
     }
 

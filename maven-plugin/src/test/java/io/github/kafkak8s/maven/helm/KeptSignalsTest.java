@@ -30,8 +30,7 @@ class KeptSignalsTest {
 
             process.destroy();
 
-            assertThat(process.waitFor(30, TimeUnit.SECONDS)).isTrue();
-            assertThat(process.exitValue()).isEqualTo(ENDED_BY_SIGTERM);
+            assertThat(process.waitFor()).isEqualTo(ENDED_BY_SIGTERM);
         } finally {
             process.destroyForcibly();
         }

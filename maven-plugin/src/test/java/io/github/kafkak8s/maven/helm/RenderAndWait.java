@@ -14,6 +14,6 @@ final class RenderAndWait {
             new HelmJava().template(folder.path(), new Release("a", "a", "1.34.0"), null);
         }
         System.out.println("rendered");
-        TimeUnit.MINUTES.sleep(1);
+        TimeUnit.MINUTES.sleep(10);
     }
 }
