@@ -212,6 +212,7 @@
           <forkCount>2</forkCount>
           <systemPropertyVariables>
             <rootDirectory>${rootDirectory}</rootDirectory>
+            <build>${maven.build.timestamp}</build>
             <mavenHome>${maven.home}</mavenHome>
             <mavens>${project.build.directory}/mavens</mavens>
             <mavenVersion>${maven.version}</mavenVersion>

@@ -1,5 +1,8 @@
 package io.github.kafkak8s.golden;
 
+import org.junit.jupiter.api.Assumptions;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import io.github.kafkak8s.output.ScratchFolder;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -12,9 +15,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** A test tool written in Go: one of others, found or installed, or one of tools/, built. */
+/**
+ * A test tool written in Go. If the tool is missing and Go cannot build it, the test is skipped. With {@code CI=true}, the test fails
+ * instead.
+ */
 public final class GoTool {
-    private static final String GO = "Go 1.24 or newer";
+    private static final int OLDEST_GO = 24;
+    private static final String GO = "Go 1." + OLDEST_GO + " or newer";
+    private static final Pattern GO_VERSION = Pattern.compile("go1[.](\\d+)");
     private static final Path ROOT = Path.of(System.getProperty("rootDirectory"));
 
     private final Path binary;
@@ -39,6 +47,7 @@ public final class GoTool {
         try (FileChannel channel = FileChannel.open(lock, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
                 FileLock held = channel.lock()) {
             if (held.isValid() && !Files.isExecutable(target)) {
+                requireGo();
                 System.out.println(name + ": installing " + module);
                 String how = name + " is missing. Set " + InstalledProgram.variable(name)
                         + " to it, put it on the PATH, or install " + GO + ": the build then compiles " + module + ".";
@@ -56,6 +65,7 @@ public final class GoTool {
 
     /** From its source in tools/. */
     public static GoTool build(String name) throws IOException, InterruptedException {
+        requireGo();
         Path binary = binary(name);
         // The state of the Git checkout is no part of a test tool, and not everywhere readable.
         ProcessBuilder go = new ProcessBuilder("go", "build", "-buildvcs=false", "-o", binary.toString(), ".");
@@ -77,6 +87,30 @@ public final class GoTool {
         return new ProcessBuilder(binary.toString())
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();
+    }
+
+    private static void requireGo() throws IOException, InterruptedException {
+        if (hasGo()) {
+            return;
+        }
+        String missing = GO + " is not on the PATH";
+        if (Boolean.parseBoolean(System.getenv("CI"))) {
+            throw new IllegalStateException(missing + ". With CI=true, all tests must run. Install Go.");
+        }
+        // Several JVMs run the tests of one build, and only the first creates this file.
+        Path warned = Files.createDirectories(ROOT.resolve("target")).resolve("no-go-" + System.getProperty("build"));
+        if (warned.toFile().createNewFile()) {
+            System.out.println("[WARNING] " + missing + ", so the tests that need kubeconform or a registry are skipped.");
+        }
+        Assumptions.abort(missing);
+    }
+
+    private static boolean hasGo() throws IOException, InterruptedException {
+        if (InstalledProgram.onPath("go").isEmpty()) {
+            return false;
+        }
+        Matcher version = GO_VERSION.matcher(run(new ProcessBuilder("go", "version")).output());
+        return version.find() && Integer.parseInt(version.group(1)) >= OLDEST_GO;
     }
 
     private static Path binary(String name) {

@@ -1,5 +1,8 @@
 package io.github.kafkak8s.output;
 
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.github.kafkak8s.golden.InstalledProgram;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -13,6 +16,7 @@ import java.util.List;
  */
 record Git(Path folder) {
     String run(String... arguments) {
+        assumeTrue(InstalledProgram.onPath("git").isPresent(), "git is not on the PATH");
         List<String> command = new ArrayList<>(
                 List.of("git", "-C", folder.toString(), "-c", "user.name=test", "-c", "user.email=test@example.com"));
         command.addAll(List.of(arguments));

@@ -1,7 +1,9 @@
 package io.github.kafkak8s.maven;
 
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.kafkak8s.golden.InstalledProgram;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -59,6 +61,7 @@ class PlanIT {
     }
 
     private void git(String... arguments) throws IOException, InterruptedException {
+        assumeTrue(InstalledProgram.onPath("git").isPresent(), "git is not on the PATH");
         List<String> command = new ArrayList<>(List.of("git"));
         command.addAll(List.of(arguments));
         assertThat(new ProcessBuilder(command)

@@ -43,7 +43,9 @@ class JibRegistryTest {
 
     @AfterAll
     static void stop() {
-        registries.close();
+        if (registries != null) {
+            registries.close();
+        }
     }
 
     @Test
