@@ -33,7 +33,7 @@ class EmptySectionsTest {
         String expected = chart.render("shop", "web", "{}").yaml();
 
         assertThat(paths).contains("image", "listeners", "listeners.client", "storage", "metrics.image");
-        for (String path : paths) {
+        for (String path : Thorough.some(paths)) {
             String values = "{" + path.replace(".", ": {") + ": null" + "}".repeat(path.split("\\.").length);
             assertThat(chart.render("shop", "web", values)).as(values).isEqualTo(new HelmRun.Outcome(expected, ""));
         }

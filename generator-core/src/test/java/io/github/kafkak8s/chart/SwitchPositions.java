@@ -67,18 +67,20 @@ final class SwitchPositions {
         return ways(chart).stream().flatMap(List::stream).toList();
     }
 
-    /** All off, each way alone, the ways of any two switches, and all on in three ways. */
+    /** All off, each way alone, the ways of two switches, and all on in three ways. Only a thorough run has all pairs. */
     static List<Map<String, Object>> of(Combination chart) {
         List<List<Map<String, Object>>> ways = ways(chart);
         List<Map<String, Object>> positions = new ArrayList<>(List.of(Map.of()));
         positions.addAll(single(chart));
+        List<Map<String, Object>> pairs = new ArrayList<>();
         for (int first = 0; first < ways.size(); first++) {
             for (Map<String, Object> one : ways.get(first)) {
                 ways.subList(first + 1, ways.size()).stream()
                         .flatMap(List::stream)
-                        .forEach(other -> positions.add(together(List.of(one, other))));
+                        .forEach(other -> pairs.add(together(List.of(one, other))));
             }
         }
+        positions.addAll(Thorough.some(pairs));
         for (int turn : List.of(0, 1, 2)) {
             positions.add(together(
                     ways.stream().map(some -> some.get(turn % some.size())).toList()));

@@ -21,8 +21,8 @@ import java.util.stream.Stream;
  */
 final class TriedBases {
     private static final Pattern VALUE = Pattern.compile("([:=]) ?\\S.*|[0-9]+");
-    /** More of them add little: a tenth of all lines is in few descriptions. */
-    private static final int ENOUGH = 10;
+    /** Each further description costs seconds, and adds few new lines. */
+    private static final int ENOUGH = 4;
 
     private static final Set<String> NAMES = Thorough.ALL ? ChartBases.all().keySet() : choose();
 

@@ -75,7 +75,9 @@ class FaultsTest {
         after = ProjectFiles.in(project);
 
         operations += disk.operations();
-        for (int first = 1; first <= disk.operations(); first++) {
+        // The kinds of write share most operations, so they take turns unless the run is thorough.
+        int step = Thorough.rounds(3, 1);
+        for (int first = 1 + written.ordinal() % step; first <= disk.operations(); first += step) {
             checkFaults(written, Fault.ERROR, first);
             checkFaults(written, Fault.KILL, first);
             int second = 1;

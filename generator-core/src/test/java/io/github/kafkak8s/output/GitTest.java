@@ -3,6 +3,7 @@ package io.github.kafkak8s.output;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import org.junit.jupiter.api.Tag;
 import io.github.kafkak8s.Generator;
 import io.github.kafkak8s.chart.ChartInfo;
 import io.github.kafkak8s.model.Brokers;
@@ -59,6 +60,7 @@ class GitTest {
 
     /** Each changes the checksum of the settings in the StatefulSet, which no text of both can have. */
     @Test
+    @Tag("thorough")
     void twoChangesOfSettingsAreHealedToo() throws IOException {
         KafkaCluster other = CLUSTER.brokers(BROKERS.config(c -> c.autoCreateTopics(false)));
         merge(CLUSTER, CLUSTER.brokers(BROKERS.config(GitTest::retention)), other);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.github.kafkak8s.chart.Thorough;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.github.kafkak8s.Generator;
@@ -54,7 +55,8 @@ class CertifiedAddressesTest {
                         Access.addresses("[2001:db8::21]:9094", "kafka-1.example.com:9094", "192.0.2.23:9094"))
                 .map(listener::access)
                 .flatMap(outside -> Stream.of(
-                        Arguments.of(outside, "c-tls"), Arguments.of(outside.certificates(own), "c-tls-public")));
+                        Arguments.of(outside, "c-tls"), Arguments.of(outside.certificates(own), "c-tls-public")))
+                .limit(Thorough.rounds(2, 6));
     }
 
     @ParameterizedTest

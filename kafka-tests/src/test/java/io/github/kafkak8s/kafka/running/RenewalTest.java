@@ -3,6 +3,7 @@ package io.github.kafkak8s.kafka.running;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import org.junit.jupiter.api.Tag;
 import io.github.kafkak8s.provisioner.ProvisioningException;
 import io.github.kafkak8s.provisioner.certificates.Renewal;
 import io.github.kafkak8s.provisioner.secrets.Secrets;
@@ -84,6 +85,7 @@ class RenewalTest {
     }
 
     @Test
+    @Tag("thorough")
     void aNewHostIsAddedAndNoHostIsDropped() throws Exception {
         run("old.example.com", 0);
         run("new.example.com", 0);
@@ -93,6 +95,7 @@ class RenewalTest {
     }
 
     @Test
+    @Tag("thorough")
     void aLostCaIsNotReplacedSilently() throws Exception {
         run("localhost", 0);
         Map<String, String> before = secrets.read(TLS);
@@ -115,6 +118,7 @@ class RenewalTest {
     }
 
     @Test
+    @Tag("thorough")
     void theCaOfAnotherJobWins() throws Exception {
         run("localhost", 0);
         Map<String, String> other = secrets.read(CA);
