@@ -8,12 +8,12 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.methods;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.tngtech.archunit.core.importer.Location;
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ImportOption;
+import com.tngtech.archunit.core.importer.Location;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
@@ -27,7 +27,9 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /** Which packages of the library may use which others, and which other libraries. */
-@AnalyzeClasses(packages = "io.github.kafkak8s", importOptions = {ImportOption.DoNotIncludeTests.class, ArchitectureTest.WithoutPodPrograms.class})
+@AnalyzeClasses(
+        packages = "io.github.kafkak8s",
+        importOptions = {ImportOption.DoNotIncludeTests.class, ArchitectureTest.WithoutPodPrograms.class})
 class ArchitectureTest {
     /** The build keeps the programs for pods apart: the core cannot compile against them, and they cannot compile against the core. */
     static final class WithoutPodPrograms implements ImportOption {

@@ -41,7 +41,8 @@ final class PackageCycles {
                         .add(part(other, file))));
         SortedSet<String> cycles = new TreeSet<>();
         uses.forEach((part, used) -> used.stream()
-                .filter(other -> !files.containsKey(part) && reachable(other, uses).contains(part))
+                .filter(other ->
+                        !files.containsKey(part) && reachable(other, uses).contains(part))
                 .forEach(other -> cycles.add(part + " uses " + other)));
         return cycles;
     }

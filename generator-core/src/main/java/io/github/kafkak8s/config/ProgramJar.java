@@ -44,8 +44,8 @@ public enum ProgramJar {
     private static byte[] read(String file) {
         try (InputStream jar = ProgramJar.class.getResourceAsStream("/io/github/kafkak8s/programs/" + file)) {
             if (jar == null) {
-                throw new IllegalStateException(
-                        file + " is not on the class path. Add kafka-k8s-pod-programs, or build that module with Maven.");
+                throw new IllegalStateException(file
+                        + " is not on the class path. Add kafka-k8s-pod-programs, or build that module with Maven.");
             }
             return jar.readAllBytes();
         } catch (IOException e) {

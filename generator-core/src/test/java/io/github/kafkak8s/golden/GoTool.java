@@ -1,8 +1,5 @@
 package io.github.kafkak8s.golden;
 
-import org.junit.jupiter.api.Assumptions;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import io.github.kafkak8s.output.ScratchFolder;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -14,6 +11,9 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Assumptions;
 
 /**
  * A test tool written in Go. If the tool is missing and Go cannot build it, the test is skipped. With {@code CI=true}, the test fails
@@ -100,7 +100,8 @@ public final class GoTool {
         // Several JVMs run the tests of one build, and only the first creates this file.
         Path warned = Files.createDirectories(ROOT.resolve("target")).resolve("no-go-" + System.getProperty("build"));
         if (warned.toFile().createNewFile()) {
-            System.out.println("[WARNING] " + missing + ", so the tests that need kubeconform or a registry are skipped.");
+            System.out.println(
+                    "[WARNING] " + missing + ", so the tests that need kubeconform or a registry are skipped.");
         }
         Assumptions.abort(missing);
     }
@@ -109,7 +110,8 @@ public final class GoTool {
         if (InstalledProgram.onPath("go").isEmpty()) {
             return false;
         }
-        Matcher version = GO_VERSION.matcher(run(new ProcessBuilder("go", "version")).output());
+        Matcher version =
+                GO_VERSION.matcher(run(new ProcessBuilder("go", "version")).output());
         return version.find() && Integer.parseInt(version.group(1)) >= OLDEST_GO;
     }
 

@@ -3,7 +3,6 @@ package io.github.kafkak8s.output;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import org.junit.jupiter.api.Tag;
 import io.github.kafkak8s.Generator;
 import io.github.kafkak8s.chart.ChartInfo;
 import io.github.kafkak8s.model.Brokers;
@@ -20,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

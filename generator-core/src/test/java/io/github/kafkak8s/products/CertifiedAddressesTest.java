@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.github.kafkak8s.chart.Thorough;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.github.kafkak8s.Generator;
+import io.github.kafkak8s.chart.Thorough;
 import io.github.kafkak8s.check.Check;
 import io.github.kafkak8s.layout.TlsSecret;
 import io.github.kafkak8s.model.KafkaCluster;

@@ -2,7 +2,6 @@ package io.github.kafkak8s.products;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Timeout;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.github.kafkak8s.containers.CompanionPods;
@@ -25,10 +24,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The script that runs CMAK, and a server that answers its form as CMAK 3.0.0.6 does. */
@@ -120,7 +119,7 @@ class CmakScriptTest {
     }
 
     /** What the script writes until it has nothing more to ask CMAK, which runs on. */
-    private String run(String script) throws IOException, InterruptedException, ExecutionException  {
+    private String run(String script) throws IOException, InterruptedException, ExecutionException {
         PodShell.program(folder, "cmak", "exec sleep 600 >/dev/null 2>&1");
         Files.writeString(
                 folder.resolve("cmak.sh"),

@@ -2,7 +2,6 @@ package io.github.kafkak8s.products;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Timeout;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.github.kafkak8s.golden.Samples;
@@ -20,7 +19,6 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -31,6 +29,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The container with the JMX exporter's agent, next to a JVM that has the options of Kafka's. */
@@ -158,7 +157,8 @@ class JmxSidecarTest {
                 page = e.toString();
             }
         }
-        throw new AssertionError("a JVM ended before it served metrics: " + page + Files.readString(root.resolve("log")));
+        throw new AssertionError(
+                "a JVM ended before it served metrics: " + page + Files.readString(root.resolve("log")));
     }
 
     private static String free() throws IOException {

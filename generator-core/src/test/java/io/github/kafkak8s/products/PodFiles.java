@@ -1,19 +1,14 @@
 package io.github.kafkak8s.products;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.github.kafkak8s.Generator;
-import io.github.kafkak8s.check.Check;
 import io.github.kafkak8s.golden.Samples;
 import io.github.kafkak8s.model.KafkaCluster;
-import io.github.kafkak8s.model.KafkaVersion;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;

@@ -2,7 +2,6 @@ package io.github.kafkak8s.products;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Timeout;
 import io.github.kafkak8s.model.KRaft;
 import io.github.kafkak8s.model.KafkaCluster;
 import io.github.kafkak8s.model.KafkaVersion;
@@ -14,6 +13,7 @@ import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -51,7 +51,9 @@ class ServerProcessTest {
     @ValueSource(strings = {"c-broker-1", "c-controller-1", "c-zookeeper-1"})
     void theServerHearsTheOrderToStopAndEndsInPeace(String pod) throws IOException, InterruptedException {
         boolean ofZooKeeper = pod.contains("zookeeper");
-        shell.program(ofZooKeeper ? "zkServer.sh" : SERVER, "trap '/bin/sleep 0.3; touch ROOT/flushed; exit' TERM\n" + STARTS);
+        shell.program(
+                ofZooKeeper ? "zkServer.sh" : SERVER,
+                "trap '/bin/sleep 0.3; touch ROOT/flushed; exit' TERM\n" + STARTS);
         KafkaCluster cluster = ofZooKeeper
                 ? CLUSTER.version(KafkaVersion.V3_9_1).coordination(ZooKeeper.ensemble(3))
                 : CLUSTER.coordination(KRaft.dedicated(3));

@@ -24,8 +24,9 @@ class GoldenVersionsTest {
     void theNewestVersionOfEachLineIsTested() throws Exception {
         for (String artifact : List.of("kafka_2.13", "connect-mirror")) {
             assertThat(values("//dependency[artifactId='" + artifact + "']/version"))
-                    .containsExactlyInAnyOrderElementsOf(
-                            KafkaVersion.NEWEST.stream().map(KafkaVersion::toString).toList());
+                    .containsExactlyInAnyOrderElementsOf(KafkaVersion.NEWEST.stream()
+                            .map(KafkaVersion::toString)
+                            .toList());
         }
         assertThat(Samples.root().resolve("docs/tests.md"))
                 .content()
@@ -58,9 +59,8 @@ class GoldenVersionsTest {
         Document pom = DocumentBuilderFactory.newDefaultInstance()
                 .newDocumentBuilder()
                 .parse(Samples.root().resolve("kafka-tests/pom.xml").toFile());
-        NodeList nodes = (NodeList) XPathFactory.newDefaultInstance()
-                .newXPath()
-                .evaluate(path, pom, XPathConstants.NODESET);
+        NodeList nodes =
+                (NodeList) XPathFactory.newDefaultInstance().newXPath().evaluate(path, pom, XPathConstants.NODESET);
         return IntStream.range(0, nodes.getLength())
                 .mapToObj(i -> nodes.item(i).getTextContent())
                 .toList();

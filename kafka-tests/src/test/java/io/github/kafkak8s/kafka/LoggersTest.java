@@ -9,7 +9,6 @@ import io.github.kafkak8s.model.KafkaVersion;
 import io.github.kafkak8s.model.LogLevel;
 import java.io.IOException;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Log4j, as Kafka brings it, gives each logger of the description its level, and every other that of the root. */

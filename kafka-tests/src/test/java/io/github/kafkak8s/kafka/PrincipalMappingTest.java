@@ -9,7 +9,6 @@ import io.github.kafkak8s.model.listener.Certificates;
 import io.github.kafkak8s.model.listener.Listener;
 import io.github.kafkak8s.products.PropertiesFile;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Another CA may sign for any subject: Kafka must not take its certificates for those of the cluster. */

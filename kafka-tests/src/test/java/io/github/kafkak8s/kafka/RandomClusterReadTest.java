@@ -13,7 +13,6 @@ import net.jqwik.api.EdgeCasesMode;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
-import net.jqwik.api.Tag;
 
 /** Kafka accepts the server.properties of whole descriptions with options at random. */
 class RandomClusterReadTest {

@@ -16,8 +16,7 @@ public final class Reflection {
             return Class.forName(name);
         } catch (ClassNotFoundException e) {
             throw new IllegalStateException(
-                    name + " is not on the class path. Only Maven adds Kafka's jars; see CONTRIBUTING.md.",
-                    e);
+                    name + " is not on the class path. Only Maven adds Kafka's jars; see CONTRIBUTING.md.", e);
         }
     }
 

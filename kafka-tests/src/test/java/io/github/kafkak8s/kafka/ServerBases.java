@@ -1,5 +1,6 @@
 package io.github.kafkak8s.kafka;
 
+import io.github.kafkak8s.kafka.running.SlowQuotas;
 import io.github.kafkak8s.model.Brokers;
 import io.github.kafkak8s.model.KRaft;
 import io.github.kafkak8s.model.KafkaCluster;
@@ -11,7 +12,6 @@ import io.github.kafkak8s.model.placement.Rack;
 import io.github.kafkak8s.model.pod.Image;
 import io.github.kafkak8s.model.pod.PodVolume;
 import io.github.kafkak8s.model.unit.Size;
-import io.github.kafkak8s.kafka.running.SlowQuotas;
 import java.util.Map;
 
 /** Descriptions with settings of servers that no sample has: plugins, tiered storage, large messages, addresses outside. */

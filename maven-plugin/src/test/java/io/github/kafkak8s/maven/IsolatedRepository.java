@@ -18,7 +18,8 @@ final class IsolatedRepository {
     static Path create(Path folder, Path users, Path root, String version) throws IOException {
         Path own = withoutOurs(folder, users);
         install(own, "kafka-k8s-parent", version, root.resolve("pom.xml"), null);
-        for (String module : List.of("chart-templates", "description", "pod-programs", "generator-core", "archetype", "maven-plugin")) {
+        for (String module : List.of(
+                "chart-templates", "description", "pod-programs", "generator-core", "archetype", "maven-plugin")) {
             Path base = root.resolve(module);
             String artifact = "kafka-k8s-" + module;
             install(

@@ -1,7 +1,7 @@
 package io.github.kafkak8s.maven;
 
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.github.kafkak8s.golden.InstalledProgram;
 import java.io.File;

@@ -25,8 +25,8 @@ import org.junit.jupiter.api.Test;
 @Tag("thorough")
 class ReleaseIT {
     private static final String VERSION = "1.2.3";
-    private static final List<String> MODULES =
-            List.of("archetype", "chart-templates", "description", "generator-core", "maven-plugin", "parent", "pod-programs");
+    private static final List<String> MODULES = List.of(
+            "archetype", "chart-templates", "description", "generator-core", "maven-plugin", "parent", "pod-programs");
 
     /** Stays, to be looked at. */
     private static final Path FOLDER = MavenRun.root().resolve("maven-plugin/target/release");

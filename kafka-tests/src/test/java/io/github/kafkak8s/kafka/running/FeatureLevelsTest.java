@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 import io.github.kafkak8s.changes.catalogue.Catalogue;
 import io.github.kafkak8s.config.provisioning.FeaturesFile;
 import io.github.kafkak8s.config.versions.FeatureLevels;
-import io.github.kafkak8s.model.KafkaVersion;
 import io.github.kafkak8s.kafka.KafkaJars;
+import io.github.kafkak8s.model.KafkaVersion;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -20,7 +20,6 @@ import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.FeatureUpdate;
 import org.apache.kafka.clients.admin.UpdateFeaturesOptions;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

@@ -1,11 +1,11 @@
 package io.github.kafkak8s.kafka.running;
 
 import io.github.kafkak8s.kafka.KafkaJars;
+import io.github.kafkak8s.kafka.Reflection;
 import io.github.kafkak8s.products.PodFiles;
 import io.github.kafkak8s.products.PodStart;
 import io.github.kafkak8s.products.ProgramCall;
 import io.github.kafkak8s.products.PropertiesFile;
-import io.github.kafkak8s.kafka.Reflection;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,7 +42,8 @@ final class KafkaNode implements Node {
             Path folder,
             Map<String, String> given,
             Map<String, Path> volumes,
-            LocalPorts ports, Patience patience)
+            LocalPorts ports,
+            Patience patience)
             throws IOException, InterruptedException {
         PodStart.Result start = PodStart.run(files, pod, folder, given, volumes);
         if (start.exitCode() != 0) {

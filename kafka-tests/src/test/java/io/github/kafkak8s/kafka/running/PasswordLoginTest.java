@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.kafkak8s.config.PropertiesText;
 import io.github.kafkak8s.config.security.AdminConfig;
+import io.github.kafkak8s.kafka.KafkaJars;
 import io.github.kafkak8s.layout.Layout;
 import io.github.kafkak8s.layout.TlsSecret;
 import io.github.kafkak8s.model.Brokers;
@@ -14,7 +15,6 @@ import io.github.kafkak8s.model.listener.Inherited;
 import io.github.kafkak8s.model.listener.Inherited.Login;
 import io.github.kafkak8s.model.listener.Listener;
 import io.github.kafkak8s.model.listener.PlainUsers;
-import io.github.kafkak8s.kafka.KafkaJars;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,13 +1,12 @@
 package io.github.kafkak8s.kafka.running;
 
-import java.util.concurrent.FutureTask;
-import java.io.InputStreamReader;
-import java.io.BufferedReader;
-import java.io.PipedInputStream;
-import java.io.PipedOutputStream;
 import io.github.kafkak8s.provisioner.Provisioner;
+import java.io.BufferedReader;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.PipedInputStream;
+import java.io.PipedOutputStream;
 import java.io.PrintStream;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -16,6 +15,7 @@ import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.FutureTask;
 
 /** A description as its Job finds it in its pod. */
 final class Provisioning {

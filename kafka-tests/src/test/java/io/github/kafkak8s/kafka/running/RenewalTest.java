@@ -3,7 +3,6 @@ package io.github.kafkak8s.kafka.running;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import org.junit.jupiter.api.Tag;
 import io.github.kafkak8s.provisioner.ProvisioningException;
 import io.github.kafkak8s.provisioner.certificates.Renewal;
 import io.github.kafkak8s.provisioner.secrets.Secrets;
@@ -23,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

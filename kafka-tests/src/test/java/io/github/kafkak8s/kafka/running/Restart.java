@@ -2,9 +2,9 @@ package io.github.kafkak8s.kafka.running;
 
 import io.github.kafkak8s.changes.catalogue.Change;
 import io.github.kafkak8s.changes.catalogue.Fate;
+import io.github.kafkak8s.kafka.KafkaJars;
 import io.github.kafkak8s.layout.Layout;
 import io.github.kafkak8s.model.KafkaCluster;
-import io.github.kafkak8s.kafka.KafkaJars;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;

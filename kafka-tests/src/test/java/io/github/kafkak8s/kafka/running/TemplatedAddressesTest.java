@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.github.kafkak8s.Generator;
+import io.github.kafkak8s.kafka.KafkaJars;
 import io.github.kafkak8s.layout.Layout;
 import io.github.kafkak8s.layout.TlsSecret;
 import io.github.kafkak8s.model.Brokers;
@@ -13,7 +14,6 @@ import io.github.kafkak8s.model.KafkaVersion;
 import io.github.kafkak8s.model.listener.Access;
 import io.github.kafkak8s.model.listener.Certificates;
 import io.github.kafkak8s.model.listener.Listener;
-import io.github.kafkak8s.kafka.KafkaJars;
 import io.github.kafkak8s.products.PropertiesFile;
 import java.io.IOException;
 import java.net.BindException;

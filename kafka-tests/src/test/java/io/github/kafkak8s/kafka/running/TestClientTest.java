@@ -3,8 +3,8 @@ package io.github.kafkak8s.kafka.running;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.kafkak8s.changes.catalogue.Catalogue;
-import io.github.kafkak8s.model.KafkaVersion;
 import io.github.kafkak8s.kafka.KafkaJars;
+import io.github.kafkak8s.model.KafkaVersion;
 import io.github.kafkak8s.provisioner.TestClient;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -2,13 +2,13 @@ package io.github.kafkak8s.kafka.running;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.kafkak8s.kafka.KafkaJars;
 import io.github.kafkak8s.layout.TlsSecret;
 import io.github.kafkak8s.model.Brokers;
 import io.github.kafkak8s.model.KafkaCluster;
 import io.github.kafkak8s.model.KafkaVersion;
 import io.github.kafkak8s.model.listener.Certificates;
 import io.github.kafkak8s.model.listener.Listener;
-import io.github.kafkak8s.kafka.KafkaJars;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,6 +3,7 @@ package io.github.kafkak8s.kafka.running;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.kafkak8s.Generator;
+import io.github.kafkak8s.kafka.KafkaJars;
 import io.github.kafkak8s.layout.TlsSecret;
 import io.github.kafkak8s.model.Brokers;
 import io.github.kafkak8s.model.KafkaCluster;
@@ -10,7 +11,6 @@ import io.github.kafkak8s.model.KafkaVersion;
 import io.github.kafkak8s.model.listener.Certificates;
 import io.github.kafkak8s.model.listener.Listener;
 import io.github.kafkak8s.model.listener.Tokens;
-import io.github.kafkak8s.kafka.KafkaJars;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,17 +3,16 @@ package io.github.kafkak8s.kafka.running;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.kafkak8s.changes.catalogue.Catalogue;
+import io.github.kafkak8s.kafka.KafkaJars;
 import io.github.kafkak8s.model.KafkaCluster;
 import io.github.kafkak8s.model.KafkaVersion;
 import io.github.kafkak8s.model.ZooKeeper;
-import io.github.kafkak8s.kafka.KafkaJars;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -152,8 +151,7 @@ class TopicProvisioningTest {
     void namesThatDoNotResolveYetAreWaitedFor() throws IOException, InterruptedException {
         Provisioning described = described().with("BOOTSTRAP_SERVERS", "kafka.invalid:9092");
 
-        assertThat(described.patience(0).run("apply"))
-                .startsWith("problem: no broker answers after ");
+        assertThat(described.patience(0).run("apply")).startsWith("problem: no broker answers after ");
     }
 
     @Test

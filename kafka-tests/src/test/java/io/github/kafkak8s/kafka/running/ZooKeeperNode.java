@@ -1,9 +1,9 @@
 package io.github.kafkak8s.kafka.running;
 
+import io.github.kafkak8s.kafka.Reflection;
 import io.github.kafkak8s.products.PodFiles;
 import io.github.kafkak8s.products.PodStart;
 import io.github.kafkak8s.products.PropertiesFile;
-import io.github.kafkak8s.kafka.Reflection;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
