@@ -97,7 +97,11 @@ public final class ContainerRules {
         }
     }
 
-    /** @param taken ports that the pod has already; gets these, too */
+    /**
+     * Checks the names and numbers of further ports.
+     *
+     * @param taken ports that the pod has already; gets these, too
+     */
     public static void ports(Problems problems, List<NamedPort> ports, List<Port> taken) {
         for (NamedPort port : ports) {
             Problems here = problems.at(".port[" + port.name() + "]");
