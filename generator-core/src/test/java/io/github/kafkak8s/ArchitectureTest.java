@@ -44,29 +44,30 @@ class ArchitectureTest {
     /** Each line has a package, and then the packages that it may use. These must be above it. */
     private static final String PACKAGES = """
             records
-            model            records
+            text
+            model            records text
             layout           model
             facts            layout
             rewrite          records model layout
             yaml
             config.versions  model
-            config           model layout facts config.versions
-            scripts          model layout config
-            containers       model layout config scripts
+            config           text model layout facts config.versions
+            scripts          text model layout config
+            containers       text model layout config scripts
             check            records model layout rewrite config scripts containers yaml config.versions
-            resources        model layout config scripts containers yaml
+            resources        text model layout config scripts containers yaml
             decorate         model layout check resources yaml
-            pages            model layout config scripts containers check resources yaml config.versions
+            pages            text model layout config scripts containers check resources yaml config.versions
             manifests        model layout config check resources pages yaml
             changes          records model layout facts check yaml config.versions
             chart.template   yaml
             chart.discovery  chart.template
             chart.values     records model layout rewrite config scripts containers check resources yaml chart.discovery chart.template
             chart.switches   records model layout rewrite config scripts check chart.template chart.discovery chart.values
-            chart.frame      model layout facts config scripts containers check resources yaml chart.discovery chart.values chart.switches config.versions changes
+            chart.frame      text model layout facts config scripts containers check resources yaml chart.discovery chart.values chart.switches config.versions changes
             chart            records model layout rewrite config scripts containers resources yaml chart.template chart.discovery chart.values chart.switches chart.frame
             plan             layout facts yaml changes
-            takeover         records model layout config scripts containers check yaml
+            takeover         records text model layout config scripts containers check yaml
             output           model layout
             """;
 
@@ -112,7 +113,7 @@ class ArchitectureTest {
             .resideInAPackage(ROOT + ".model..")
             .should()
             .onlyDependOnClassesThat()
-            .resideInAnyPackage("java..", ROOT + ".model..", ROOT + ".records..");
+            .resideInAnyPackage("java..", ROOT + ".model..", ROOT + ".records..", ROOT + ".text");
 
     @ArchTest
     static final ArchRule ONLY_ONE_ROOM_KNOWS_DEKORATE = noClasses()
@@ -140,7 +141,7 @@ class ArchitectureTest {
 
     @ArchTest
     static final ArchRule SOURCES_COME_FROM_DESCRIPTIONS_ONLY =
-            room("takeover.java", "model", "records", "takeover.java");
+            room("takeover.java", "model", "records", "text", "takeover.java");
 
     @ArchTest
     static final ArchRule ONLY_YAML_KNOWS_JACKSON = noClasses()

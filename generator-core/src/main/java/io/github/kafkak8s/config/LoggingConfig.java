@@ -5,6 +5,7 @@ import io.github.kafkak8s.layout.PodSet;
 import io.github.kafkak8s.model.KafkaCluster;
 import io.github.kafkak8s.model.LogFormat;
 import io.github.kafkak8s.model.LogLevel;
+import io.github.kafkak8s.text.TextFile;
 import java.util.Optional;
 import java.util.SortedMap;
 
@@ -35,42 +36,6 @@ public final class LoggingConfig {
             </configuration>
             """;
 
-    private static final String LOG4J_1 = """
-            # Rendered by kafka-k8s: to the container's output only.
-            log4j.rootLogger=${LEVEL}, stdout
-            log4j.appender.stdout=org.apache.log4j.ConsoleAppender
-            log4j.appender.stdout.layout=org.apache.log4j.PatternLayout
-            log4j.appender.stdout.layout.ConversionPattern=[%d] %p %m (%c)%n
-            """;
-    private static final String LOG4J_2 = """
-            # Rendered by kafka-k8s: to the container's output only.
-            Configuration:
-              Appenders:
-                Console:
-                  name: stdout
-            ${LAYOUT}\
-              Loggers:
-                Root:
-                  level: ${LEVEL}
-                  AppenderRef:
-                    ref: stdout
-            """;
-
-    private static final String TEXT = """
-                  PatternLayout:
-                    pattern: "[%d] %p %m (%c)%n"
-            """;
-    /** Log4j's other JSON layout is in a jar that Kafka does not have. Collectors read the timestamp, but no "instant". */
-    private static final String JSON = """
-                  JsonLayout:
-                    compact: true
-                    endOfLine: "\\n"
-                    stacktraceAsString: true
-                    KeyValuePair:
-                      key: timestamp
-                      value: "$${date:yyyy-MM-dd'T'HH:mm:ss.SSSXXX}"
-            """;
-
     private LoggingConfig() {}
 
     public static String file(KafkaCluster cluster) {
@@ -98,11 +63,13 @@ public final class LoggingConfig {
 
     /** The generated file, which Jobs use even if the servers have the user's own. */
     public static String of(KafkaCluster cluster) {
-        String root = (log4j1(cluster) ? LOG4J_1 : LOG4J_2)
-                .replace("${LAYOUT}", cluster.pods().logFormat() == LogFormat.JSON ? JSON : TEXT)
-                .replace("${LEVEL}", cluster.pods().logLevel().name());
+        TextFile root = TextFile.of(LoggingConfig.class, file(cluster))
+                .with("LEVEL", cluster.pods().logLevel().name());
+        if (hasFormats(cluster)) {
+            root.when("JSON", cluster.pods().logFormat() == LogFormat.JSON);
+        }
         SortedMap<String, LogLevel> loggers = cluster.pods().loggers();
-        StringBuilder text = new StringBuilder(root);
+        StringBuilder text = new StringBuilder(root.text());
         if (log4j1(cluster)) {
             loggers.forEach((name, level) -> text.append("log4j.logger." + name + "=" + level + "\n"));
         } else if (!loggers.isEmpty()) {

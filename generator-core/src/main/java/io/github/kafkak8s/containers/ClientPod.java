@@ -11,7 +11,7 @@ import io.github.kafkak8s.model.pod.ExtraContainer;
 import io.github.kafkak8s.model.pod.PodVolume;
 import java.util.Set;
 
-/** Builds a pod with one container that connects to Kafka. Each volume goes to both the pod and the container. */
+/** Builds a pod with one container that connects to Kafka. Each volume is added to the pod and mounted in the container. */
 public final class ClientPod {
     private ExtraContainer container;
     private Additions pod;
@@ -33,7 +33,7 @@ public final class ClientPod {
     /**
      * Adds the passwords and the certificate that {@link AdminConfig} refers to, if pods log in to each other.
      *
-     * @param listeners whose own certificates the container needs, too
+     * @param listeners the names of the listeners whose own certificates the container also needs
      */
     public void logInAsCluster(Layout layout, Set<String> listeners) {
         if (layout.hasLogins()) {

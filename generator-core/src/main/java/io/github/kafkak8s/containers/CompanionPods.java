@@ -22,13 +22,13 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** What companions add to the pods of brokers, and what their own pods are. */
+/** Builds the containers, volumes and files of companions, both for sidecars in broker pods and for companions' own pods. */
 public final class CompanionPods {
     private static final String CREDENTIALS = "credentials";
 
     private CompanionPods() {}
 
-    /** The companions beside the pods of a set. */
+    /** The companions that run as sidecars in the pods of a set. */
     public static List<Companion<?>> beside(PodSet podSet) {
         return podSet.kind() == PodSet.Kind.BROKER
                 ? podSet.cluster().companions().stream()
@@ -37,19 +37,19 @@ public final class CompanionPods {
                 : List.of();
     }
 
-    /** The companions with pods of their own. */
+    /** The companions that run in their own pods. */
     public static List<Companion<?>> apart(Layout layout) {
         return layout.cluster().companions().stream()
                 .filter(companion -> !companion.isSidecar())
                 .toList();
     }
 
-    /** What a companion adds to a broker's pod. */
+    /** The container that a companion adds to each broker pod. */
     public static Additions sidecar(Layout layout, Companion<?> companion) {
         return Additions.none().container(container(layout, companion));
     }
 
-    /** All of a companion's own pod. */
+    /** The container and the volumes of a companion's own pod. */
     public static Additions pod(Layout layout, Companion<?> companion) {
         ExtraContainer container = container(layout, companion).mount(PodNames.TMP, "/tmp");
         Additions volumes = Additions.none().volume(PodVolume.emptyDir(PodNames.TMP, Size.mebibytes(128)));
@@ -74,7 +74,7 @@ public final class CompanionPods {
                 : new TreeMap<>(companion.files(DerivedAccess.of(layout, companion)));
     }
 
-    /** The Secrets that companions need and nobody makes for them, by name, with the keys that they must have. */
+    /** The Secrets that the user must create for companions, by name, each with its required keys. */
     public static SortedMap<String, SortedSet<String>> secrets(Layout layout) {
         SortedMap<String, SortedSet<String>> secrets = new TreeMap<>();
         for (Companion<?> companion : layout.cluster().companions()) {
@@ -95,7 +95,7 @@ public final class CompanionPods {
         return secrets;
     }
 
-    /** Why it cannot run with this cluster. */
+    /** The reasons why a companion cannot run with this cluster. */
     public static List<String> problems(Layout layout, Companion<?> companion) {
         return companion.problems(DerivedAccess.of(layout, companion));
     }

@@ -23,11 +23,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
-/** All files of a pod set: the data of its ConfigMap. */
+/** Collects the files in the ConfigMap of a pod set. */
 public final class ConfigFiles {
     private ConfigFiles() {}
 
-    /** Content by file name. Every text ends in exactly one line break. */
+    /** The content of each file, by file name. Each file ends with exactly one line break. */
     public static SortedMap<String, String> of(PodSet podSet) {
         SortedMap<String, String> files = new TreeMap<>();
         own(podSet).forEach((name, text) -> files.put(name, text.get()));
@@ -37,7 +37,7 @@ public final class ConfigFiles {
         return files;
     }
 
-    /** Names of the files that a pod set has without companions. Rules ask for them before a description can be rendered. */
+    /** The names of a pod set's files, without those of companions. Rules need the names even if a description cannot be rendered. */
     public static Set<String> names(PodSet podSet) {
         return own(podSet).keySet();
     }

@@ -14,7 +14,7 @@ import io.github.kafkak8s.model.listener.SecurityProtocol;
 import java.util.Map;
 import java.util.Optional;
 
-/** How a companion reaches the cluster of a layout. */
+/** The addresses and credentials with which a companion connects to its cluster, derived from the layout. */
 record DerivedAccess(
         String clusterName,
         String namespace,
@@ -33,7 +33,7 @@ record DerivedAccess(
     static DerivedAccess of(Layout layout, Companion<?> companion) {
         KafkaCluster cluster = layout.cluster();
         Login login = Login.of(layout, companion);
-        // Beside a broker, a listener without login is the only one that a container without credentials can use.
+        // A sidecar has no credentials, so it can use only a listener without a login.
         Listener listener = layout.clientListeners().stream()
                 .filter(open -> companion.isSidecar() && open.protocol() == SecurityProtocol.PLAINTEXT)
                 .filter(open -> !open.isOutside())

@@ -17,24 +17,25 @@ import io.github.kafkak8s.model.pod.PodVolume;
 import io.github.kafkak8s.model.pod.Resources;
 import io.github.kafkak8s.model.unit.Cpu;
 import io.github.kafkak8s.model.unit.Size;
+import io.github.kafkak8s.text.TextFile;
 import java.util.Map;
 import java.util.Optional;
 
-/** The JMX exporter in Kafka's pods: beside Kafka or inside it. */
+/** Adds the JMX exporter to Kafka's pods, either as a sidecar or as an agent in Kafka's JVM. */
 public final class JmxExporter {
     private static final String AGENT_DIR = PodPaths.AGENT.substring(0, PodPaths.AGENT.lastIndexOf('/'));
 
-    /** Where the init container sees the volume: below /opt, its pattern could find the copy that it made before. */
+    /** The mount path in the init container. Below /opt, the pattern for the jar could match the copy from an earlier run. */
     private static final String COPY_DIR = "/" + PodNames.JMX_EXPORTER;
 
     private JmxExporter() {}
 
-    /** Whether a sidecar has the exporter's agent, which needs {@link ProgramJar#SIDECAR} to read another JVM. */
+    /** Whether the sidecar's jar is the exporter's agent, which needs {@link ProgramJar#SIDECAR} to read another JVM. */
     public static boolean isAgent(Metrics.JmxSidecar sidecar) {
         return sidecar.jar().substring(sidecar.jar().lastIndexOf('/') + 1).contains("javaagent");
     }
 
-    /** Programs in the ConfigMap of the pods, as {@code binaryData}. */
+    /** The jars that the pods' ConfigMap contains as {@code binaryData}, by file name. */
     public static Map<String, String> programs(PodSet podSet) {
         return podSet.isKafka() && podSet.cluster().metrics() instanceof Metrics.JmxSidecar sidecar && isAgent(sidecar)
                 ? Map.of(ProgramJar.SIDECAR.file(), ProgramJar.SIDECAR.base64())
@@ -55,18 +56,22 @@ public final class JmxExporter {
     }
 
     /**
-     * Not a native sidecar (an init container that goes on): Kafka would not start while the exporter's image cannot be
-     * pulled or its container fails.
+     * The exporter is an ordinary container. As a native sidecar, it would keep Kafka from starting while its image cannot be pulled or
+     * its container fails.
      */
     private static Additions sidecar(KafkaCluster cluster, Metrics.JmxSidecar sidecar) {
         String heap = "-Xmx" + Heap.of(sidecar.resources().memory()).toMebibytes() + "m";
         String port = Integer.toString(sidecar.port());
         String config = JmxExporterConfig.path(cluster);
-        String agent = """
-                exec java %s -cp "$1:%s/%s" io.github.kafkak8s.sidecar.JmxSidecar "$1" %s %s
-                """.formatted(heap, PodPaths.CONFIG_DIR, ProgramJar.SIDECAR.file(), port, config);
+        String script = script(sidecar.jar())
+                .when("SIDECAR", true)
+                .with("HEAP", heap)
+                .with("SIDECAR_JAR", PodPaths.CONFIG_DIR + "/" + ProgramJar.SIDECAR.file())
+                .with("PORT", port)
+                .with("RULES", config)
+                .text();
         String[] command = isAgent(sidecar)
-                ? new String[] {"/bin/sh", "-c", find(sidecar.jar()) + agent}
+                ? new String[] {"/bin/sh", "-c", script}
                 : new String[] {"java", heap, "-jar", sidecar.jar(), port, config};
         ExtraContainer container = ExtraContainer.of(PodNames.JMX_EXPORTER, sidecar.image(), sidecar.resources())
                 .command(command)
@@ -82,7 +87,7 @@ public final class JmxExporter {
                 .volume(PodVolume.emptyDir(PodNames.TMP_METRICS, Size.mebibytes(16)));
     }
 
-    /** An init container copies the agent to a volume of the main one. */
+    /** An init container copies the agent to a volume that Kafka's container mounts. */
     private static Additions agent(Metrics.JavaAgent agent, boolean hasOwnConfig) {
         Additions pod = Additions.none()
                 .initContainer(ExtraContainer.of(
@@ -98,17 +103,13 @@ public final class JmxExporter {
     }
 
     private static String copy(String jar) {
-        return find(jar) + "cp \"$1\" " + COPY_DIR + PodPaths.AGENT.substring(AGENT_DIR.length()) + "\n";
+        return script(jar)
+                .when("SIDECAR", false)
+                .with("COPY", COPY_DIR + PodPaths.AGENT.substring(AGENT_DIR.length()))
+                .text();
     }
 
-    /** Lines of a shell that set {@code $1} to the agent. */
-    private static String find(String jar) {
-        return """
-                set -- %1$s
-                if [ ! -f "$1" ]; then
-                  echo "This image has no file %1$s, the JMX exporter's agent. Use another image for metrics." >&2
-                  exit 1
-                fi
-                """.formatted(jar);
+    private static TextFile script(String jar) {
+        return TextFile.of(JmxExporter.class, "jmx-agent.sh").with("JAR", jar);
     }
 }

@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What the proxies of a service mesh need.
+ * The ports and pod annotations that the proxies of a service mesh need.
  *
  * @see <a href="https://istio.io/latest/docs/ambient/usage/networkpolicy/">Istio: Ambient and Kubernetes NetworkPolicy</a>
  * @see <a href="https://linkerd.io/2/common-errors/network-policy/">Linkerd: Network Policy</a>
@@ -28,7 +28,7 @@ public final class MeshProxy {
 
     private MeshProxy() {}
 
-    /** The port at which connections from pods in the mesh arrive, whatever port they are for. Istio's sidecars keep the ports. */
+    /** The port at which connections from pods in the mesh arrive, regardless of their target port. Istio's sidecars keep the ports. */
     public static Optional<Integer> tunnel(ServiceMesh mesh) {
         return switch (mesh) {
             case ISTIO_AMBIENT -> Optional.of(15_008);
@@ -65,7 +65,7 @@ public final class MeshProxy {
     public static Map<String, String> annotations(KafkaCluster cluster) {
         return switch (cluster.networking().mesh()) {
             case ISTIO_SIDECAR -> Map.of("sidecar.istio.io/nativeSidecar", "true");
-            // The only name that Linkerd 2.15 to 2.18 read. From 2.20 on, native sidecars are the default.
+            // Linkerd 2.15 to 2.18 read only this annotation. From 2.20 on, native sidecars are the default.
             case LINKERD -> Map.of("config.alpha.linkerd.io/proxy-enable-native-sidecar", "true");
             case NONE, ISTIO_AMBIENT -> Map.of();
         };
@@ -75,7 +75,7 @@ public final class MeshProxy {
     public static Map<String, String> annotations(PodSet podSet) {
         Map<String, String> annotations = new TreeMap<>(annotations(podSet.cluster()));
         if (podSet.cluster().networking().mesh() == ServiceMesh.LINKERD) {
-            // With all reserved ports, a chart needs no list for each position of its switches.
+            // The list has all reserved ports, so it is the same for each position of a chart's switches.
             annotations.put(
                     "config.linkerd.io/opaque-ports",
                     Stream.concat(podSet.isKafka() ? RESERVED.stream() : Stream.empty(), podSet.ports().stream())

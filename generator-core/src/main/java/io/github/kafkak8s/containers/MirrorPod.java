@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** What MirrorMaker's pod has beyond that of other companions. Like the Job for topics, it connects as the cluster itself. */
+/** The files and Secrets that only MirrorMaker's pod needs. Like the Job for topics, MirrorMaker logs in as the cluster itself. */
 public final class MirrorPod {
     private MirrorPod() {}
 
@@ -26,7 +26,7 @@ public final class MirrorPod {
                 .findFirst();
     }
 
-    /** The Secrets for the old cluster, each with a key that it must have. */
+    /** The Secrets for the old cluster, each with one required key. */
     public static List<Map.Entry<String, String>> keys(MirrorMaker mirror) {
         List<Map.Entry<String, String>> keys = new ArrayList<>();
         mirror.authority().ifPresent(secret -> keys.add(Map.entry(secret, "ca.crt")));

@@ -29,7 +29,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What runs in pods beside the cluster: a program of ours, on the Java and Kafka's libraries of the brokers' image. */
+/** Builds the pods that run the provisioner's jar. The jar uses the JVM and Kafka's libraries from the brokers' image. */
 public final class ProvisioningPods {
     private static final String FOLDER = "/etc/kafka-provisioning/";
     private static final String TOPICS = "topics";
@@ -40,22 +40,22 @@ public final class ProvisioningPods {
 
     private ProvisioningPods() {}
 
-    /** The ConfigMap with the program, and with how it connects. */
+    /** The name of the ConfigMap with the provisioner's jar and its settings. */
     public static String program(Layout layout) {
         return Names.topics(layout.cluster()) + "-program";
     }
 
-    /** The ConfigMap with a file for each topic. */
+    /** The name of the ConfigMap with a file for each topic. */
     public static String topics(Layout layout) {
         return Names.topics(layout.cluster());
     }
 
-    /** The ConfigMap with a file for each application. */
+    /** The name of the ConfigMap with a file for each application. */
     public static String applications(Layout layout) {
         return layout.cluster().name() + "-" + APPLICATIONS;
     }
 
-    /** The files beside the program. */
+    /** The settings files next to the provisioner's jar, by file name. */
     public static SortedMap<String, String> files(Layout layout) {
         SortedMap<String, String> files = new TreeMap<>();
         // While brokers start, Kafka's clients warn of each attempt to connect. The program itself prints text.
@@ -70,7 +70,7 @@ public final class ProvisioningPods {
         return files;
     }
 
-    /** The pod that makes topics, users and Secrets as described, or only compares. */
+    /** The pod that creates and updates topics, users and Secrets, or only compares them with the description. */
     public static Additions provisioner(Layout layout, boolean compares) {
         ClientPod pod = withTopics(
                 layout, administrator(layout, compares ? "verify" : "apply").env("TOOL", tool(layout)));
@@ -106,7 +106,7 @@ public final class ProvisioningPods {
                         .mountReadOnly(TOKEN, PodVolume.TOKEN_DIR));
     }
 
-    /** The hosts of a generated certificate that Kubernetes' DNS does not have. Names come before IP addresses, as in a chart. */
+    /** The hosts of a generated certificate that are outside Kubernetes' DNS. Names come before IP addresses, as in a chart. */
     public static String otherHosts(Layout layout) {
         return Stream.concat(Stream.of("localhost"), TlsSecret.outside(layout, TlsSecret.CLUSTER).stream())
                 .sorted(Comparator.comparing(TlsSecret::isIpAddress))
@@ -129,9 +129,9 @@ public final class ProvisioningPods {
         return pod;
     }
 
-    /** A producer and a consumer that never stop. */
+    /** The pod with a producer and a consumer that never stop. */
     public static Additions testClients(Layout layout, Login login, String topic) {
-        // It may use the consumer group that has its name.
+        // An application may use the consumer group that is named after it.
         String group = login.application().name();
         return volumes(layout)
                 .volume(PodVolume.secret(CREDENTIALS, login.secret()))
@@ -149,7 +149,7 @@ public final class ProvisioningPods {
                 .env("CLASSPATH", PodPaths.CONFIG_DIR + "/" + ProgramJar.PROVISIONER.file())
                 .env("KAFKA_HEAP_OPTS", "-Xmx192m")
                 .env(LoggingConfig.VARIABLE, LoggingConfig.option(layout.cluster()))
-                // Kafka's scripts make this directory at each call.
+                // Kafka's scripts create this directory at each call.
                 .env("LOG_DIR", "/tmp/logs")
                 .mountReadOnly(PodNames.CONFIG, PodPaths.CONFIG_DIR)
                 .mount(PodNames.TMP, "/tmp");
@@ -161,14 +161,17 @@ public final class ProvisioningPods {
                 .volume(PodVolume.emptyDir(PodNames.TMP, Size.mebibytes(32)));
     }
 
-    /** What messages tell people to run. */
+    /** The command that the provisioner's messages suggest. The provisioner replaces {@code %s} with the name of a tool. */
     private static String tool(Layout layout) {
         PodSet brokers = layout.brokers();
         return "kubectl -n " + layout.cluster().namespace().name() + " exec " + brokers.pod(0) + " -- "
                 + brokers.scripts().path("kafka-%s") + " " + AdminConfig.server(layout);
     }
 
-    /** All of them: the program waits for as many. Clients' own listeners may be closed to it, or lead outside. */
+    /**
+     * The replication addresses of all brokers. The provisioner waits for as many brokers as the list has. Client listeners may reject the
+     * provisioner, or advertise addresses outside Kubernetes.
+     */
     public static String brokers(Layout layout) {
         int port = layout.replication().get(0).port().number();
         return layout.allBrokers().stream()

@@ -13,25 +13,27 @@ import io.github.kafkak8s.model.pod.PodVolume;
 import io.github.kafkak8s.model.pod.Resources;
 import io.github.kafkak8s.model.unit.Cpu;
 import io.github.kafkak8s.model.unit.Size;
+import io.github.kafkak8s.text.TextFile;
 
-/** Asks the API server for the zone of the node, where pods do not have it as a label. That container alone has a token. */
+/** Adds an init container that reads the node's zone from the API server, if pods lack the zone label. No other container gets the token. */
 final class ZoneReader {
-    private static final String ASK = "kubectl get node \"$NODE_NAME\" -o 'jsonpath={.metadata.labels."
-            + Topology.ZONE.key().replace(".", "\\.") + "}' >" + PodPaths.ZONE_FILE;
-
     private ZoneReader() {}
 
     static Additions of(PodSet podSet) {
-        return Racks.kubectl(podSet).map(ZoneReader::ask).orElseGet(Additions::none);
+        return Racks.kubectl(podSet).map(ZoneReader::initContainer).orElseGet(Additions::none);
     }
 
-    private static Additions ask(Image kubectl) {
+    private static Additions initContainer(Image kubectl) {
+        String script = TextFile.of(ZoneReader.class, "read-zone.sh")
+                .with("ZONE_LABEL", Topology.ZONE.key().replace(".", "\\."))
+                .with("ZONE_FILE", PodPaths.ZONE_FILE)
+                .inline();
         return Additions.none()
                 .initContainer(
                         ExtraContainer.of(PodNames.ZONE, kubectl, Resources.of(Cpu.millis(50), Size.mebibytes(128)))
-                                .command("/bin/sh", "-c", ASK)
+                                .command("/bin/sh", "-c", script)
                                 .env("NODE_NAME", EnvironmentSource.field("spec.nodeName"))
-                                // kubectl keeps what it finds out about the API server in its home.
+                                // kubectl writes its discovery cache to the home directory.
                                 .env("HOME", "/tmp")
                                 .mount(PodNames.RUN, PodPaths.RUN_DIR)
                                 .mount(PodNames.TMP, "/tmp")

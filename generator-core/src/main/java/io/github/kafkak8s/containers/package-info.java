@@ -1,2 +1,2 @@
-/** The containers next to Kafka and in pods of their own, and the files that containers mount. */
+/** The containers that run next to Kafka or in their own pods, and the files that containers mount. */
 package io.github.kafkak8s.containers;

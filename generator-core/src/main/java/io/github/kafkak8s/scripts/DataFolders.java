@@ -2,52 +2,26 @@ package io.github.kafkak8s.scripts;
 
 import io.github.kafkak8s.layout.DataVolume;
 import io.github.kafkak8s.layout.PodSet;
+import io.github.kafkak8s.text.TextFile;
+import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * The part of {@code start.sh} that ends a pod whose settings name an empty folder, while its volumes have data in another
- * one. Kafka would format the empty one and use it: other nodes then take what it lacks for deleted, and put their own copies
- * aside.
+ * Renders the part of {@code start.sh} that stops a pod if its settings name an empty folder while its data is in another folder. Kafka
+ * would format and use the empty folder. Other nodes would then treat the missing data as deleted, and discard their own replicas.
  */
 final class DataFolders {
-    private static final String METADATA = """
-            # A controller whose metadata log stayed elsewhere would vote without its memory.
-            metadata=$(sed -n 's/^metadata\\.log\\.dir=//p' "$config")
-            metadata=${metadata:-${dirs%%,*}}
-            for log in $(echo "$dirs" | tr , ' '); do
-              if [ -e "$log/__cluster_metadata-0" ] && [ ! -e "$metadata/__cluster_metadata-0" ]; then
-                echo "The metadata log of $POD_NAME is in $log, but its settings name $metadata." >&2
-                echo "Undo that change of the description, or move the folder __cluster_metadata-0 there." >&2
-                exit 1
-              fi
-            done
-            """;
-
     private DataFolders() {}
 
-    /** Lines for the shell, behind the complete {@code $config} and before anything is formatted. */
     static String guard(PodSet podSet) {
-        String volumes = DataVolume.of(podSet).stream()
+        List<DataVolume> volumes = DataVolume.of(podSet);
+        String folders = volumes.stream()
                 .map(DataVolume::mountPath)
                 .map(path -> path + " " + path + "/* " + path + "/*/*")
                 .collect(Collectors.joining(" "));
-        String folders = """
-                # Kafka would start on an empty folder beside its data without a word, and others would delete theirs.
-                dirs=$(sed -n 's/^log\\.dirs=//p; s/^metadata\\.log\\.dir=//p' "$config" | tr -d ' ' | tr '\\n' ,)
-                for dir in $(echo "$dirs" | tr , ' '); do
-                  [ ! -e "$dir/meta.properties" ] || continue
-                  for folder in %s; do
-                    [ -e "$folder/meta.properties" ] || continue
-                    case ",$dirs" in *",$folder,"*) continue ;; esac
-                    set -- "$folder"/*-[0-9]*
-                    if [ -e "$1" ]; then
-                      echo "$POD_NAME is to use $dir, which is empty, but its partitions are in $folder." >&2
-                      echo "Name that folder in the description (logFolder, log.dirs), or move what it holds." >&2
-                      exit 1
-                    fi
-                  done
-                done
-                """.formatted(volumes);
-        return DataVolume.of(podSet).size() > 1 && podSet.isQuorum() ? folders + METADATA : folders;
+        return TextFile.of(DataFolders.class, "data-folders.sh")
+                .with("FOLDERS", folders)
+                .when("CONTROLLER_WITH_SEVERAL_VOLUMES", podSet.isQuorum() && volumes.size() > 1)
+                .text();
     }
 }

@@ -1,30 +1,27 @@
 package io.github.kafkak8s.scripts;
 
 import io.github.kafkak8s.config.security.AdminConfig;
-import io.github.kafkak8s.layout.PodPaths;
 import io.github.kafkak8s.layout.PodSet;
 import io.github.kafkak8s.layout.Port;
 import io.github.kafkak8s.model.listener.SecurityProtocol;
+import io.github.kafkak8s.text.TextFile;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * {@code functions.sh}: how {@code ready.sh} and {@code stop.sh} ask servers whether they still answer, without starting a JVM. To
- * connect is not enough: the kernel accepts connections for a process that hangs.
+ * Renders {@code functions.sh}, with which {@code ready.sh} and {@code stop.sh} check that servers answer, without starting a JVM. A
+ * connection alone proves nothing, because the kernel also accepts connections for a process that hangs.
  */
 public final class Functions {
     public static final String FILE = "functions.sh";
-
-    /** Longer than a busy server needs. */
-    private static final int SECONDS = 5;
 
     /** Kafka's request ApiVersions, which needs no login: its length, key 18, version 0, correlation id 1, no client id. */
     private static final String API_VERSIONS = "printf \"\\0\\0\\0\\12\\0\\22\\0\\0\\0\\0\\0\\1\\377\\377\"";
 
     /**
-     * The first message of a TLS handshake, with 32 digits instead of random bytes. It offers TLS 1.2 and 1.3 with common ciphers, curves
-     * and signatures: a server that cannot agree to them would log an error each time.
+     * The first message of a TLS handshake, with 32 digits instead of random bytes. The message offers TLS 1.2 and 1.3 with common ciphers,
+     * curves and signatures, because a server that supports none of them would log an error each time.
      */
     private static final String CLIENT_HELLO = "printf \"\\26\\3\\1\\0\\144\\1\\0\\0\\140\\3\\3%032d\\0"
             // TLS_AES_128_GCM_SHA256; ECDHE with AES-128 and AES-256, for RSA and ECDSA
@@ -36,52 +33,19 @@ public final class Functions {
 
     private Functions() {}
 
-    /** No child process may read the answer: the {@code timeout} of BusyBox would leave it behind. */
     public static String of(PodSet podSet) {
         boolean broker = podSet.kind() == PodSet.Kind.BROKER;
-        return """
-                #!/bin/sh
-                # What ready.sh and stop.sh have in common.
-                %1$sup() { cut -d. -f1 /proc/uptime; }
-
-                # answers HOST: whether the server there says anything, or closes the connection. One that hangs accepts connections, too.
-                answers() {
-                  timeout %2$s bash -c 'trap "" PIPE; exec 3<>"/dev/tcp/$1/%3$s" && { %4$s >&3; read -r -t %5$s -u 3 -d "" _; [ $? -le 128 ]; }' - "$1" 2>/dev/null
-                }
-
-                hosts() { i=0; while [ $i -lt "$2" ]; do echo "$1-$i$3"; i=$((i + 1)); done; }
-                # others NUMBER: whether so many of the other servers answer.
-                others() {
-                  missing=$1
-                  for other in $(%6$s); do
-                    [ "$other" = "$host" ] || ! answers "$other" || missing=$((missing - 1))
-                    [ $missing -gt 0 ] || return 0
-                  done
-                  return 1
-                }
-
-                # A server that hangs hears no other signal. start.sh is process 1, and ends with it.
-                kill_server() {
-                  for stat in /proc/[0-9]*/stat; do
-                    { read -r pid name _ parent _ <"$stat"; } 2>/dev/null
-                    [ "$name $parent" != "(java) 1" ] || kill -9 "$pid"
-                  done
-                }
-                """.formatted(
-                        podSet.isKafka() ? NodeTools.asNode(podSet) : NodeTools.host(podSet),
-                        SECONDS + 1,
-                        port(podSet).number(),
-                        question(podSet),
-                        SECONDS,
-                        hosts(broker ? podSet.layout().allBrokers() : List.of(podSet)));
+        return TextFile.of(Functions.class, FILE)
+                .with("DOMAIN", podSet.domain())
+                .when("KAFKA", podSet.isKafka())
+                .with("ID", podSet.isKafka() ? NodeTools.id(podSet) : "")
+                .with("PORT", port(podSet).number())
+                .with("REQUEST", request(podSet))
+                .with("HOSTS", hosts(broker ? podSet.layout().allBrokers() : List.of(podSet)))
+                .text();
     }
 
-    /** The line with which a script gets them. */
-    static String included() {
-        return ". " + PodPaths.CONFIG_DIR + "/" + FILE + "\n";
-    }
-
-    /** Where each server of the kind answers. */
+    /** The port on which the scripts check the servers of a pod set. */
     static Port port(PodSet podSet) {
         return podSet.isKafka()
                 ? AdminConfig.own(podSet).port()
@@ -94,7 +58,7 @@ public final class Functions {
                 .collect(Collectors.joining("; "));
     }
 
-    private static String question(PodSet podSet) {
+    private static String request(PodSet podSet) {
         if (!podSet.isKafka()) {
             return podSet.layout().isZooKeeperEncrypted() ? CLIENT_HELLO : "echo srvr";
         }

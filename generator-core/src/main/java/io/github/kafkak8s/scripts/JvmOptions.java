@@ -6,7 +6,6 @@ import io.github.kafkak8s.config.security.TokenLogins;
 import io.github.kafkak8s.layout.Heap;
 import io.github.kafkak8s.layout.PodPaths;
 import io.github.kafkak8s.layout.PodSet;
-import io.github.kafkak8s.model.KafkaCluster;
 import io.github.kafkak8s.model.Metrics;
 import io.github.kafkak8s.model.pod.GarbageCollector;
 import io.github.kafkak8s.model.pod.Jvm;
@@ -15,14 +14,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Options of the JVM of a main container, in the variables from which the scripts of its image take them. */
+/** The JVM options of a main container, as the environment variables that the scripts of its image read. */
 final class JvmOptions {
     private static final String PERFORMANCE = "KAFKA_JVM_PERFORMANCE_OPTS";
     private static final String FURTHER = "KAFKA_OPTS";
 
     private JvmOptions() {}
 
-    /** Values by variable. */
+    /** The options by the name of their variable. {@code start.sh} sets the variable {@code $agent} that they can refer to. */
     static Map<String, String> of(PodSet podSet) {
         Jvm jvm = podSet.group().pods().jvm();
         String heap = Heap.options(Heap.of(podSet.group().pods())) + " -XX:+ExitOnOutOfMemoryError";
@@ -49,21 +48,7 @@ final class JvmOptions {
         return variables;
     }
 
-    /**
-     * The line that sets {@code agent} for {@link #of}. Pods that are older than a description's metrics have no such file: one
-     * that restarts before its turn goes on without.
-     */
-    static String agent(KafkaCluster cluster) {
-        String own = cluster.monitoring().exporterConfig().isPresent()
-                ? "[ ! -d " + JmxExporterConfig.OWN_DIR + " ] || "
-                : "";
-        return cluster.metrics() instanceof Metrics.JavaAgent agent
-                ? "agent=$([ ! -f " + PodPaths.AGENT + " ] || " + own + "echo \"-javaagent:" + PodPaths.AGENT + "="
-                        + agent.port() + ":" + JmxExporterConfig.path(cluster) + "\")\n"
-                : "";
-    }
-
-    /** What kafka-run-class.sh has where nobody says anything, but for the collector. */
+    /** The defaults of kafka-run-class.sh, with another garbage collector. */
     private static String performance(GarbageCollector collector) {
         String pauses = collector == GarbageCollector.G1
                 ? " -XX:MaxGCPauseMillis=20 -XX:InitiatingHeapOccupancyPercent=35 -XX:+ExplicitGCInvokesConcurrent"

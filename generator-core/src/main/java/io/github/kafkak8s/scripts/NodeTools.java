@@ -7,25 +7,12 @@ import io.github.kafkak8s.layout.PodSet;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Kafka's tools, as scripts in a pod run them against its own server. */
-public final class NodeTools {
+/** The expressions and commands with which several scripts identify their pod, and query the Kafka node in that pod. */
+final class NodeTools {
     private NodeTools() {}
 
-    /** Who the pod is, and a JVM that is small beside the server's. */
-    public static String asNode(PodSet podSet) {
-        return host(podSet) + "id=" + id(podSet) + """
-
-                export KAFKA_HEAP_OPTS="-Xmx64m -XX:+ExitOnOutOfMemoryError" KAFKA_JVM_PERFORMANCE_OPTS="-XX:+UseSerialGC -XX:TieredStopAtLevel=1"
-                """;
-    }
-
-    /** The line that sets {@code host} to the pod's DNS name. */
-    public static String host(PodSet podSet) {
-        return "host=\"$POD_NAME" + podSet.domain() + "\"\n";
-    }
-
-    /** The pod's {@code node.id} or {@code broker.id}, for the shell. */
-    public static String id(PodSet podSet) {
+    /** A shell expression for the pod's {@code node.id} or {@code broker.id}. */
+    static String id(PodSet podSet) {
         String ordinal = "${POD_NAME##*-}";
         NodeIds ids = podSet.nodeIds();
         if (!ids.isInRow()) {
@@ -34,31 +21,22 @@ public final class NodeTools {
         return ids.first() == 0 ? ordinal : "$((" + ids.first() + " + " + ordinal + "))";
     }
 
-    /** The pod's one of several words. */
-    public static String ofPod(List<?> words) {
+    /** A shell expression that selects one of the words by the pod's ordinal. */
+    static String ofPod(List<?> words) {
         String each = words.stream().map(Object::toString).collect(Collectors.joining(" "));
         return "$(echo " + each + " | cut -d ' ' -f $((${POD_NAME##*-} + 1)))";
     }
 
-    /** A function that succeeds while this node can stop and leave nobody alone with partitions or metadata. */
-    public static String whole(PodSet podSet) {
+    /** The command that lists a broker's under-replicated partitions, or the lag of a controller's quorum. */
+    static String describeReplication(PodSet podSet) {
         return podSet.kind() == PodSet.Kind.BROKER
-                ? "whole() { [ -z \"$(timeout 50 " + underReplicated(podSet) + " 2>/dev/null || echo unknown)\" ]; }\n"
-                : "whole() { timeout 50 " + voters(podSet) + " 2>/dev/null | awk '$7 == \"Leader\" { leader = 1 }"
-                        + " $7 ~ /^(Leader|Follower)$/ && $4 >= 100 { behind = 1 } END { exit !leader || behind }'; }\n";
+                ? tool(podSet, "kafka-topics", "--bootstrap-server", "--describe --under-replicated-partitions")
+                : tool(podSet, "kafka-metadata-quorum", "--bootstrap-controller", "describe --replication");
     }
 
-    static String voters(PodSet podSet) {
-        return tool(podSet, "kafka-metadata-quorum", "--bootstrap-controller", "describe --replication");
-    }
-
-    static String underReplicated(PodSet podSet) {
-        return tool(podSet, "kafka-topics", "--bootstrap-server", "--describe --under-replicated-partitions");
-    }
-
-    private static String tool(PodSet podSet, String name, String server, String question) {
+    private static String tool(PodSet podSet, String name, String server, String arguments) {
         Endpoint own = AdminConfig.own(podSet);
         return podSet.scripts().path(name) + " " + server + " \"$host:"
-                + own.port().number() + "\"" + AdminConfig.option(own) + " " + question;
+                + own.port().number() + "\"" + AdminConfig.option(own) + " " + arguments;
     }
 }

@@ -1,5 +1,6 @@
 package io.github.kafkak8s.scripts;
 
+import io.github.kafkak8s.config.JmxExporterConfig;
 import io.github.kafkak8s.config.LoggingConfig;
 import io.github.kafkak8s.config.ServerProperties;
 import io.github.kafkak8s.config.security.InheritedLogins;
@@ -11,16 +12,19 @@ import io.github.kafkak8s.layout.Outside;
 import io.github.kafkak8s.layout.PodPaths;
 import io.github.kafkak8s.layout.PodSet;
 import io.github.kafkak8s.layout.Racks;
+import io.github.kafkak8s.model.KafkaCluster;
+import io.github.kafkak8s.model.Metrics;
 import io.github.kafkak8s.model.listener.Access;
 import io.github.kafkak8s.model.listener.Listener;
+import io.github.kafkak8s.text.TextFile;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * {@code start.sh}, the command of the main containers: the images' own entrypoints refuse ZooKeeper mode, know no
- * ordinals and write to the root file system.
+ * Renders {@code start.sh}, the command of the main containers. The images' own entrypoints are unsuitable: they refuse ZooKeeper mode,
+ * ignore the pod's ordinal, and write to the root file system.
  */
 public final class StartScripts {
     /** The environment variable that holds the zone of the node. */
@@ -47,12 +51,14 @@ public final class StartScripts {
     private StartScripts() {}
 
     public static String of(PodSet podSet) {
-        return podSet.isKafka() ? kafka(podSet) : zooKeeper(podSet);
+        return podSet.isKafka()
+                ? kafka(podSet)
+                : script("start-zookeeper.sh", podSet).text();
     }
 
     /**
-     * Environment variables that users must not set: the script or the container sets them. JVM options that its script does not set are the
-     * user's.
+     * The environment variables that users must not set, because the script or the container sets them. A variable for JVM options is
+     * free if the script does not set it.
      */
     public static Set<String> ownedVariables(PodSet podSet) {
         Set<String> owned = new TreeSet<>(OWNED_VARIABLES);
@@ -72,7 +78,7 @@ public final class StartScripts {
                 .anyMatch(listener -> listener.access() instanceof Access.NodePorts ports && ports.isOfEachNode());
     }
 
-    /** The value of a key that differs between the pods, as the shell computes it. */
+    /** A shell expression for the value of a setting that differs between the pods. */
     private static String perPod(PodSet podSet, String key) {
         return switch (key) {
             case ServerProperties.ADVERTISED -> advertised(podSet);
@@ -82,49 +88,58 @@ public final class StartScripts {
     }
 
     private static String kafka(PodSet podSet) {
+        KafkaCluster cluster = podSet.cluster();
         List<String> perPod = ServerProperties.perPodKeys(podSet);
-        StringBuilder lines = new StringBuilder();
-        perPod.forEach(key -> lines.append("  echo \"" + key + "=" + perPod(podSet, key) + "\"\n"));
-        return """
-                #!/bin/sh
-                # Completes server.properties with what differs between the pods, and runs Kafka.
-                set -eu
-                # Without a trap, process 1 ignores the order to stop.
-                trap 'exit 143' TERM
-                # An emptyDir survives a restart of the container.
-                rm -f %s
-                config=%s/server.properties
-                %s%s{
-                  cat %s/server.properties
-                  echo
-                  echo "# This pod"
-                %s} >"$config"
-                %s%s%s
-                # Set here and not in the container: there, each tool run with kubectl exec would use them too.
-                %s# No -loggc: its files would grow in an emptyDir.
-                export EXTRA_ARGS="-name kafkaServer"
-                %s""".formatted(
-                        SyncScripts.IN_SYNC,
-                        PodPaths.RUN_DIR,
-                        perPod.contains(ServerProperties.ADVERTISED) ? NodeTools.host(podSet) : "",
-                        zone(podSet),
-                        PodPaths.CONFIG_DIR,
-                        lines,
-                        CertificateScript.call(podSet) + authorizer(podSet),
-                        DataFolders.guard(podSet),
-                        PlainLogins.script(podSet) + InheritedLogins.clientPasswords(podSet) + format(podSet),
-                        exports(podSet),
-                        ServerProcess.of(podSet));
+        StringBuilder settings = new StringBuilder();
+        perPod.forEach(key -> settings.append("  echo \"" + key + "=" + perPod(podSet, key) + "\"\n"));
+        boolean broker = podSet.kind() == PodSet.Kind.BROKER;
+        TextFile script = script("start.sh", podSet)
+                .with("IN_SYNC", SyncScripts.IN_SYNC)
+                .with("RUN_DIR", PodPaths.RUN_DIR)
+                .when("ADVERTISES", perPod.contains(ServerProperties.ADVERTISED))
+                .with("DOMAIN", podSet.domain())
+                .when("RACK_IS_ZONE", Racks.isZone(podSet))
+                .when("ZONE_IN_FILE", Racks.kubectl(podSet).isPresent())
+                .with("ZONE_FILE", PodPaths.ZONE_FILE)
+                .with("ZONE_VARIABLE", ZONE_VARIABLE)
+                .with("POD_SETTINGS", settings)
+                .when(
+                        "MIGRATING_CONTROLLER",
+                        !broker && podSet.isMigrating() && !podSet.layout().hasAcls())
+                .with("ZOOKEEPER_AUTHORIZER", TlsConfig.ACLS_IN_ZOOKEEPER.replace(".", "[.]"))
+                .with("KRAFT_AUTHORIZER", TlsConfig.ACLS_IN_KRAFT)
+                .with("DATA_FOLDERS", DataFolders.guard(podSet))
+                .with("LOGINS", LoginScript.of(podSet))
+                .when("KRAFT", podSet.isWithKRaft())
+                .when("JAVA_AGENT", cluster.metrics() instanceof Metrics.JavaAgent)
+                .with("KAFKA_SERVER_START", podSet.scripts().path("kafka-server-start"))
+                .when("BROKER", broker);
+        if (podSet.isWithKRaft()) {
+            script.with("KAFKA_STORAGE", podSet.scripts().path("kafka-storage"))
+                    .with("CLUSTER_ID_OPTION", clusterIdOption(cluster));
+        }
+        if (cluster.metrics() instanceof Metrics.JavaAgent agent) {
+            script.with("AGENT", PodPaths.AGENT)
+                    .with("METRICS_PORT", agent.port())
+                    .with("RULES", JmxExporterConfig.path(cluster))
+                    .when("OWN_RULES", cluster.monitoring().exporterConfig().isPresent())
+                    .with("OWN_RULES_DIR", JmxExporterConfig.OWN_DIR);
+        }
+        if (broker) {
+            script.with("REPLICATION_PORT", Functions.port(podSet).number());
+        }
+        return script.text();
     }
 
-    /** Controllers have the settings of brokers that still keep ACLs in ZooKeeper, and would not keep new ones themselves. */
-    private static String authorizer(PodSet podSet) {
-        return podSet.kind() == PodSet.Kind.CONTROLLER
-                        && podSet.isMigrating()
-                        && !podSet.layout().hasAcls()
-                ? "sed -i 's/" + TlsConfig.ACLS_IN_ZOOKEEPER.replace(".", "[.]") + "/" + TlsConfig.ACLS_IN_KRAFT
-                        + "/' \"$config\"\n"
-                : "";
+    /** Fills in the placeholders that the scripts of Kafka and ZooKeeper share. */
+    private static TextFile script(String name, PodSet podSet) {
+        StringBuilder exports = new StringBuilder();
+        JvmOptions.of(podSet)
+                .forEach((variable, options) -> exports.append("export " + variable + "=\"" + options + "\"\n"));
+        return TextFile.of(StartScripts.class, name)
+                .with("CONFIG_DIR", PodPaths.CONFIG_DIR)
+                .when("CERTIFICATES", podSet.mountsCertificates())
+                .with("JVM_OPTIONS", exports);
     }
 
     private static String advertised(PodSet podSet) {
@@ -152,53 +167,9 @@ public final class StartScripts {
         return endpoint.name() + "://" + host + ":" + port;
     }
 
-    /**
-     * Without a zone the broker must not start: while only some brokers have a rack, Kafka's tools, and with ZooKeeper Kafka
-     * itself, assign no replicas.
-     */
-    private static String zone(PodSet podSet) {
-        if (!Racks.isZone(podSet)) {
-            return "";
-        }
-        String value = Racks.kubectl(podSet).isPresent() ? "$(cat " + PodPaths.ZONE_FILE + ")" : "$" + ZONE_VARIABLE;
-        return """
-                zone="%s"
-                if [ -z "$zone" ]; then
-                  echo "The node of $POD_NAME has no label topology.kubernetes.io/zone, so broker.rack would be empty." >&2
-                  echo "All brokers of a cluster must have a rack, or none: label the node." >&2
-                  exit 1
-                fi
-                """.formatted(value);
-    }
-
-    private static String format(PodSet podSet) {
-        return podSet.isWithKRaft()
-                ? podSet.scripts().path("kafka-storage") + " format --cluster-id" + clusterId(podSet)
-                        + " --config \"$config\" --ignore-formatted\n"
-                : "";
-    }
-
-    /** Otherwise Kafka takes an id that begins with "-" for an option. */
-    private static String clusterId(PodSet podSet) {
-        String id = Names.clusterId(podSet.cluster());
-        return (id.startsWith("-") ? "=" : " ") + id;
-    }
-
-    private static String exports(PodSet podSet) {
-        StringBuilder lines = new StringBuilder(podSet.isKafka() ? JvmOptions.agent(podSet.cluster()) : "");
-        JvmOptions.of(podSet).forEach((name, options) -> lines.append("export " + name + "=\"" + options + "\"\n"));
-        return lines.toString();
-    }
-
-    private static String zooKeeper(PodSet podSet) {
-        return """
-                #!/bin/sh
-                # Gives this server its id, and runs ZooKeeper.
-                set -eu
-                # Without a trap, process 1 ignores the order to stop.
-                trap 'exit 143' TERM
-                echo "$((${POD_NAME##*-} + 1))" >/data/myid
-                %s%sexport JMXDISABLE=true
-                %s""".formatted(CertificateScript.call(podSet), exports(podSet), ServerProcess.of(podSet));
+    /** Without the "=", Kafka would read an ID that begins with "-" as another option. */
+    private static String clusterIdOption(KafkaCluster cluster) {
+        String id = Names.clusterId(cluster);
+        return "--cluster-id" + (id.startsWith("-") ? "=" : " ") + id;
     }
 }

@@ -1,100 +1,70 @@
 package io.github.kafkak8s.scripts;
 
+import io.github.kafkak8s.layout.PodPaths;
 import io.github.kafkak8s.layout.PodSet;
 import io.github.kafkak8s.layout.StopDelay;
+import io.github.kafkak8s.text.TextFile;
+import java.util.List;
 
 /**
- * {@code stop.sh}: a broker waits for the other replicas of its partitions, and a member of a quorum until the others are a majority
- * without it. After an uninstall their Service is gone, and there is nothing to wait for.
+ * Renders {@code stop.sh}. A broker waits until the other replicas of its partitions are in sync. A member of a quorum waits until the
+ * other members are a majority. After an uninstall, the Service is gone, and the script does not wait.
  */
 public final class StopScript {
-    /** What the last look at the partitions may take; on a busy node an earlier one may take longer. */
-    private static final int LOOK_SECONDS = 20;
+    /** The time that is reserved for the last check of the partitions. On a busy node, an earlier check may take longer. */
+    private static final int CHECK_SECONDS = 20;
 
-    /** Long enough for a look and for its effect to be seen by all. */
+    /** A pool's turn is long enough for one check, and for all brokers to notice that a broker has stopped. */
     private static final int TURN_SECONDS = 30;
 
     private StopScript() {}
 
     public static String of(PodSet podSet) {
-        return podSet.kind() == PodSet.Kind.BROKER ? broker(podSet) : coordination(podSet);
+        return podSet.kind() == PodSet.Kind.BROKER ? broker(podSet) : quorum(podSet);
     }
 
     private static String broker(PodSet podSet) {
-        int pools = podSet.layout().allBrokers().size();
+        List<PodSet> pools = podSet.layout().allBrokers();
         int majority = StopDelay.majorityOfOthers(podSet);
         long most = StopDelay.waiting(podSet).toSeconds();
-        return """
-                #!/bin/sh
-                # Before this broker stops: waits, for %s seconds at most, while a partition that it has in sync lacks another replica%s.
-                # To stop it at once: rm %s
-                %s%s# Whether each partition that this broker has in sync has all other replicas.
-                replaceable() {
-                  partitions=$(timeout $((end + %s - $(up))) %s 2>&1) &&
-                    echo "$partitions" | awk -v id=",$id," '$7 == "Replicas:" && index("," $10 ",", id) { exit 1 }'
-                }
-                may_stop() { %s%s; }
-                %s""".formatted(
-                        most,
-                        majority == 0 ? "" : ",\n# or the other controllers are no majority",
-                        SyncScripts.IN_SYNC,
-                        beginning(podSet),
-                        pools == 1 ? "" : turn(podSet, pools),
-                        LOOK_SECONDS,
-                        NodeTools.underReplicated(podSet),
-                        majority == 0 ? "" : "others " + majority + " && ",
-                        pools == 1 ? "replaceable" : "turn 10 && replaceable && turn 20",
-                        waiting(podSet, most - LOOK_SECONDS));
+        return script("stop-broker.sh", most)
+                .when("NEEDS_MAJORITY", majority > 0)
+                .with("MAJORITY_AND", majority > 0 ? "others " + majority + " && " : "")
+                .when("POOLS", pools.size() > 1)
+                .with("POOL_COUNT", pools.size())
+                .with("POOL_INDEX", pools.indexOf(podSet))
+                .with("TURN_SECONDS", TURN_SECONDS)
+                .with("ROUND_SECONDS", TURN_SECONDS * pools.size())
+                .with("CHECK_SECONDS", CHECK_SECONDS)
+                .with("DESCRIBE_REPLICATION", NodeTools.describeReplication(podSet))
+                .with("WAIT", waiting(podSet, most - CHECK_SECONDS))
+                .text();
     }
 
-    private static String coordination(PodSet podSet) {
+    private static String quorum(PodSet podSet) {
         long most = StopDelay.waiting(podSet).toSeconds();
-        return """
-                #!/bin/sh
-                # Before this server stops: waits, for %s seconds at most, until the others are a majority without it.
-                %smay_stop() { others %s; }
-                %s# Brokers that stop at the same time cannot leave without this server.
-                sleep %s
-                """.formatted(
-                        most,
-                        beginning(podSet),
-                        StopDelay.majorityOfOthers(podSet),
-                        waiting(podSet, most),
-                        StopDelay.of(podSet).toSeconds());
+        return script("stop-quorum.sh", most)
+                .when("KAFKA", podSet.isKafka())
+                .with("MAJORITY", StopDelay.majorityOfOthers(podSet))
+                .with("WAIT", waiting(podSet, most))
+                .with("DELAY_SECONDS", StopDelay.of(podSet).toSeconds())
+                .text();
     }
 
-    /** ZooKeeper has a liveness probe instead of {@code ready.sh}. */
-    private static String beginning(PodSet podSet) {
-        return Functions.included()
-                + """
-                # A server that hangs does not hear the order to stop.
-                if %s; then kill_server; exit 0; fi
-                """.formatted(
-                                podSet.isKafka()
-                                        ? "[ -f " + SyncScripts.IN_SYNC + " ] && [ -f " + ReadyScript.SILENT
-                                                + " ] && ! answers localhost"
-                                        : "! answers localhost && ! answers localhost")
-                + (podSet.isKafka() ? "[ ! -f %1$s ] || echo stops >%1$s\n".formatted(SyncScripts.IN_SYNC) : "");
+    private static TextFile script(String name, long maxSeconds) {
+        return TextFile.of(StopScript.class, name)
+                .with("MAX_SECONDS", maxSeconds)
+                .with("CONFIG_DIR", PodPaths.CONFIG_DIR)
+                .with("IN_SYNC", SyncScripts.IN_SYNC)
+                .with("SILENT", ReadyScript.SILENT);
     }
 
     private static String waiting(PodSet podSet, long seconds) {
-        return """
-                # The pod knows its own name from /etc/hosts, even when its Service is gone.
-                reachable() { for _ in 1 2 3; do timeout 5 bash -c ": </dev/tcp/$host/%1$s </dev/tcp/${host#*.}/%1$s" 2>/dev/null && return; sleep 1; done; return 1; }
-                end=$(($(up) + %2$s))
-                while %3$s[ "$(up)" -lt "$end" ] && reachable && ! may_stop; do sleep 2; done
-                """.formatted(
-                        Functions.port(podSet).number(),
-                        seconds,
-                        podSet.isKafka() ? "[ -f " + SyncScripts.IN_SYNC + " ] && " : "");
-    }
-
-    /** Pools are rolled side by side, and would all find the partitions whole at the same moment. */
-    private static String turn(PodSet podSet, int pools) {
-        int number = podSet.layout().allBrokers().indexOf(podSet);
-        return """
-                # Pools roll side by side: each has its own %1$s of every %2$s seconds to stop a broker, and sees those of the others.
-                turn() { now=$(date +%%s); [ $((now / %1$s %% %3$s)) -eq %4$s ] && [ $((now %% %1$s)) -lt "$1" ]; }
-                """.formatted(TURN_SECONDS, TURN_SECONDS * pools, pools, number);
+        return TextFile.of(StopScript.class, "stop-wait.sh")
+                .with("PORT", Functions.port(podSet).number())
+                .with("SECONDS", seconds)
+                .when("KAFKA", podSet.isKafka())
+                .with("IN_SYNC", SyncScripts.IN_SYNC)
+                .text();
     }
 }

@@ -2,12 +2,12 @@ package io.github.kafkak8s.products;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.kafkak8s.config.security.PlainLogins;
 import io.github.kafkak8s.layout.Layout;
 import io.github.kafkak8s.model.KafkaCluster;
 import io.github.kafkak8s.model.listener.Certificates;
 import io.github.kafkak8s.model.listener.Listener;
 import io.github.kafkak8s.model.listener.PlainUsers;
+import io.github.kafkak8s.scripts.LoginScript;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -60,8 +60,8 @@ class PlainPasswordsTest {
     }
 
     private String run(String before, String settings) throws IOException, InterruptedException {
-        String script = before + PlainLogins.script(Layout.of(CLUSTER).brokers())
-                + "printf '[%s]' \"$PLAIN_PASSWORD_client_a\"";
+        String script =
+                before + LoginScript.of(Layout.of(CLUSTER).brokers()) + "printf '[%s]' \"$PLAIN_PASSWORD_client_a\"";
         ProcessBuilder shell = new ProcessBuilder("sh", "-euc", script).redirectErrorStream(true);
         shell.environment()
                 .put(

@@ -2,6 +2,7 @@ package io.github.kafkak8s.model.companion;
 
 import io.github.kafkak8s.model.KafkaVersion;
 import io.github.kafkak8s.model.listener.SecurityProtocol;
+import io.github.kafkak8s.text.TextFile;
 import java.util.Map;
 import java.util.Optional;
 
@@ -40,17 +41,13 @@ public interface ClusterAccess {
      * must contain {@code sh}, {@code nc} and {@code timeout}.
      */
     default String[] awaitKafka(String program) {
-        // Programs read their certificates once, and cert-manager renews them a month before they end.
-        String renewal = protocol() == SecurityProtocol.SSL ? "timeout 604800 " : "";
         String[] server = bootstrapServers().split("[:,]", -1);
-        return new String[] {
-            "/bin/sh",
-            "-c",
-            // Not every nc has -z; this one ends when Kafka hangs up.
-            "trap 'exit 0' TERM; until nc -w 5 " + server[0] + " " + server[1]
-                    + " </dev/null >/dev/null 2>&1; do sleep 2; done; exec " + renewal + "\"$0\" \"$@\"",
-            program
-        };
+        String script = TextFile.of(ClusterAccess.class, "await-kafka.sh")
+                .with("HOST", server[0])
+                .with("PORT", server[1])
+                .when("CLIENT_CERTIFICATE", protocol() == SecurityProtocol.SSL)
+                .inline();
+        return new String[] {"/bin/sh", "-c", script, program};
     }
 
     /** Returns the value for the client setting {@code security.protocol}. */

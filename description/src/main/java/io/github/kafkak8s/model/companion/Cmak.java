@@ -8,6 +8,7 @@ import io.github.kafkak8s.model.pod.Resources;
 import io.github.kafkak8s.model.unit.Cpu;
 import io.github.kafkak8s.model.unit.Size;
 import io.github.kafkak8s.records.Copy;
+import io.github.kafkak8s.text.TextFile;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -73,35 +74,14 @@ public record Cmak(CompanionSettings settings, String loginSecret) implements Co
 
     @Override
     public SortedMap<String, String> files(ClusterAccess cluster) {
+        String script = TextFile.of(Cmak.class, SCRIPT)
+                .with("CLUSTER", cluster.clusterName())
+                .with("KAFKA_VERSION", KAFKA_VERSION)
+                .with("PORT", PORT)
+                .with("LOGBACK", ClusterAccess.FILES + LOGBACK)
+                .text();
         return new TreeMap<>(
-                Map.of(SCRIPT, """
-                # Runs CMAK, and adds this cluster to CMAK as soon as CMAK answers.
-                register() {
-                  body="name=%1$s&zkHosts=$ZK_HOSTS&kafkaVersion=%4$s&securityProtocol=PLAINTEXT"
-                  exec 3<>/dev/tcp/127.0.0.1/%2$s || return 1
-                  printf 'POST /clusters HTTP/1.0\\r\\nHost: localhost\\r\\nAuthorization: Basic %%s\\r\\nContent-Type: application/x-www-form-urlencoded\\r\\nContent-Length: %%d\\r\\n\\r\\n%%s' \\
-                    "$(printf '%%s' "$KAFKA_MANAGER_USERNAME:$KAFKA_MANAGER_PASSWORD" | base64 -w 0)" "${#body}" "$body" >&3
-                  answer="$(tr -d '\\r' <&3)"
-                  case "$answer" in *Done!* | *'Cluster already exists'*) return ;; esac
-                  reason="$(echo "$answer" | sed -n 's/.*Yikes!<[^>]*> *//p; s/.*-feedback">\\([^<]*\\).*/\\1/p')"
-                  echo "CMAK did not add the cluster %1$s: ${answer%%%%$'\\n'*}. $reason"
-                  # Status 4xx is the answer to the request itself, and would not change.
-                  [[ "$answer" == HTTP/1.?' 4'* ]]
-                }
-                until register 2>/dev/null; do sleep 5; done &
-                # It signs the cookies of one start.
-                export APPLICATION_SECRET="$(head -c 32 /dev/urandom | base64 -w 0)"
-                exec /opt/cmak/bin/cmak -Dhttp.port=%2$s -Dpidfile.path=/dev/null \\
-                  -Dlogger.file=/etc/kafka-k8s/%3$s -Dlogback.configurationFile=/etc/kafka-k8s/%3$s \\
-                  -J-XX:MaxRAMPercentage=50 -J--add-exports=java.base/sun.net.www.protocol.file=ALL-UNNAMED
-                """.formatted(cluster.clusterName(), PORT, LOGBACK, KAFKA_VERSION), LOGBACK, """
-                <configuration>
-                  <appender name="OUT" class="ch.qos.logback.core.ConsoleAppender">
-                    <encoder><pattern>%date %-5level %logger{20} %msg%n</pattern></encoder>
-                  </appender>
-                  <root level="WARN"><appender-ref ref="OUT"/></root>
-                </configuration>
-                """));
+                Map.of(SCRIPT, script, LOGBACK, TextFile.of(Cmak.class, LOGBACK).text()));
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.github.kafkak8s.model.pod.ExtraContainer;
 import io.github.kafkak8s.model.pod.Image;
 import io.github.kafkak8s.model.pod.Resources;
 import io.github.kafkak8s.model.provisioning.Application;
+import io.github.kafkak8s.text.TextFile;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
@@ -78,15 +79,9 @@ public interface Companion<C extends Companion<C>> {
      * The image must contain {@code sh}.
      */
     static String[] restarting(String program) {
-        return new String[] {"/bin/sh", "-c", """
-            trap 'kill "$child"; wait "$child"; exit 0' TERM
-            while :; do
-              "$0" "$@" & child=$!
-              wait "$child" || echo "$0 ended, and starts again in 10 seconds" >&2
-              sleep 10 & child=$!
-              wait "$child"
-            done
-            """, program};
+        return new String[] {
+            "/bin/sh", "-c", TextFile.of(Companion.class, "restarting.sh").text(), program
+        };
     }
 
     /**

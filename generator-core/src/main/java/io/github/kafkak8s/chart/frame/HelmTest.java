@@ -25,6 +25,7 @@ import io.github.kafkak8s.model.unit.Cpu;
 import io.github.kafkak8s.model.unit.Size;
 import io.github.kafkak8s.resources.pod.CpuLimits;
 import io.github.kafkak8s.resources.pod.SupportPod;
+import io.github.kafkak8s.text.TextFile;
 import java.util.List;
 
 /** The pod that {@code helm test} starts: it produces a message and consumes it. Manifests have no such pod. */
@@ -80,7 +81,7 @@ public final class HelmTest {
                 : option;
     }
 
-    /** Without logins, a listener that sends the pod to addresses inside, if there is one. */
+    /** The address of a client listener that the pod can use without a login. If there is none, the replication port of the first broker. */
     private static String server(Layout layout) {
         KafkaCluster cluster = layout.cluster();
         return layout.testedListener()
@@ -92,24 +93,12 @@ public final class HelmTest {
 
     private static String script(Layout layout) {
         KafkaScripts scripts = layout.brokers().scripts();
-        return """
-                set -eu
-                cd FOLDER
-                topic="helm-test-$(date +%s)"
-                # Right after an installation, the brokers may still be starting.
-                for attempt in 1 2 3 4 5 6 7 8 9 10; do
-                  ./kafka-topics.sh --bootstrap-server "$BOOTSTRAP"ADMIN --create --if-not-exists --topic "$topic" --partitions 1 && break
-                  [ "$attempt" -lt 10 ]
-                  sleep 10
-                done
-                echo "hello from helm test" | ./kafka-console-producer.sh --bootstrap-server "$BOOTSTRAP"PRODUCER --topic "$topic"
-                ./kafka-console-consumer.sh --bootstrap-server "$BOOTSTRAP"CONSUMER --topic "$topic" --from-beginning --max-messages 1 \\
-                  --timeout-ms 60000 | grep -x "hello from helm test"
-                ./kafka-topics.sh --bootstrap-server "$BOOTSTRAP"ADMIN --delete --topic "$topic"
-                """.replace(".sh", scripts.suffix())
-                .replace("FOLDER", scripts.folder())
-                .replace("ADMIN", AdminConfig.option(layout.replication().get(0)))
-                .replace("PRODUCER", login(layout, "producer"))
-                .replace("CONSUMER", login(layout, "consumer"));
+        return TextFile.of(HelmTest.class, "helm-test.sh")
+                .with("FOLDER", scripts.folder())
+                .with("SUFFIX", scripts.suffix())
+                .with("ADMIN_LOGIN", AdminConfig.option(layout.replication().get(0)))
+                .with("PRODUCER_LOGIN", login(layout, "producer"))
+                .with("CONSUMER_LOGIN", login(layout, "consumer"))
+                .text();
     }
 }

@@ -92,7 +92,7 @@ public final class Alerts {
             warning(
                     "KafkaQuorumLag",
                     // Two of these records come each second.
-                    query("scalar(max(%1$s)) - %1$s > 600", Metric.QUORUM_OFFSET),
+                    query("scalar(max(%s)) - %s > 600", Metric.QUORUM_OFFSET, Metric.QUORUM_OFFSET),
                     "5m",
                     "{{ $labels.pod }} is {{ $value }} metadata records behind the other pods.",
                     "Check the pod's log, and check that the pod can connect to the controllers.");
@@ -119,10 +119,12 @@ public final class Alerts {
         String full = layout.allBrokers().stream()
                 .flatMap(brokers -> capacity(brokers).stream()
                         .map(size -> Query.of(
-                                        "sum by (pod) (%1$s) > 0.9 * " + size
-                                                + " or (sum by (pod) (%1$s) > 0.6 * " + size
-                                                + " and predict_linear(sum by (pod) (%1$s)[6h:5m], 259200) > " + size
+                                        "sum by (pod) (%s) > 0.9 * " + size
+                                                + " or (sum by (pod) (%s) > 0.6 * " + size
+                                                + " and predict_linear(sum by (pod) (%s)[6h:5m], 259200) > " + size
                                                 + ")",
+                                        Metric.PARTITION_SIZE,
+                                        Metric.PARTITION_SIZE,
                                         Metric.PARTITION_SIZE)
                                 .with(source -> pods.selector(ClusterPods.pods(brokers)))))
                 .collect(Collectors.joining(" or "));

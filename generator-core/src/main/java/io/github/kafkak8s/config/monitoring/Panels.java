@@ -90,7 +90,7 @@ final class Panels {
                     .line("node ID", "max(%s)", Metric.QUORUM_LEADER)
                     .line("elections", "max(%s)", Metric.QUORUM_EPOCH));
             panels.add(Panel.of("Metadata lag in records", "short")
-                    .line(POD, "scalar(max(%1$s)) - sum by (pod) (%1$s)", Metric.QUORUM_OFFSET));
+                    .line(POD, "scalar(max(%s)) - sum by (pod) (%s)", Metric.QUORUM_OFFSET, Metric.QUORUM_OFFSET));
         }
         return panels;
     }

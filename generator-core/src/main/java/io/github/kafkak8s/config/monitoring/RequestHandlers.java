@@ -19,8 +19,8 @@ final class RequestHandlers {
                 ? Query.of("%s", Metric.BROKER_HANDLER_IDLE)
                 // The sum of both. Only controllers have the second metric, and pods of a pool are none.
                 : Query.of(
-                        "(clamp_min(sum by (pod) (%1$s) - count by (pod) (%2$s), 0) or sum by (pod) (%1$s))",
-                        Metric.HANDLER_IDLE, Metric.ACTIVE_CONTROLLERS);
+                        "(clamp_min(sum by (pod) (%s) - count by (pod) (%s), 0) or sum by (pod) (%s))",
+                        Metric.HANDLER_IDLE, Metric.ACTIVE_CONTROLLERS, Metric.HANDLER_IDLE);
     }
 
     /** Whether Kafka has a meter for the broker's threads alone. */

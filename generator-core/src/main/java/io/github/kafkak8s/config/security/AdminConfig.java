@@ -7,6 +7,7 @@ import io.github.kafkak8s.layout.PodPaths;
 import io.github.kafkak8s.layout.PodSet;
 import io.github.kafkak8s.layout.TlsSecret;
 import io.github.kafkak8s.model.listener.SecurityProtocol;
+import io.github.kafkak8s.text.TextFile;
 
 /**
  * {@code admin.properties}: Kafka's tools connect with it as the cluster itself does, so they may do everything. Only pods that mount
@@ -28,20 +29,10 @@ public final class AdminConfig {
                         : withTls());
     }
 
-    /** Tools read the Secret itself, so they have renewed certificates at once. */
     private static String withTls() {
-        String folder = TlsConfig.SECRETS_DIR + "/" + TlsSecret.CLUSTER;
-        return """
-                security.protocol=SSL
-                config.providers=dir
-                config.providers.dir.class=org.apache.kafka.common.config.provider.DirectoryConfigProvider
-                config.providers.dir.param.allowed.paths=%1$s
-                ssl.keystore.type=PEM
-                ssl.keystore.certificate.chain=${dir:%1$s:tls.crt}
-                ssl.keystore.key=${dir:%1$s:tls.key}
-                ssl.truststore.type=PEM
-                ssl.truststore.certificates=${dir:%1$s:ca.crt}
-                """.formatted(folder);
+        return TextFile.of(AdminConfig.class, "admin-tls.properties")
+                .with("FOLDER", TlsConfig.SECRETS_DIR + "/" + TlsSecret.CLUSTER)
+                .text();
     }
 
     /** Whether pods of a set have the file. */
@@ -49,7 +40,7 @@ public final class AdminConfig {
         return podSet.layout().hasCertificates() || !option(own(podSet)).isEmpty();
     }
 
-    /** What tools ask in the pods of a set. */
+    /** The endpoint to which Kafka's tools connect in the pods of a set. */
     public static Endpoint own(PodSet podSet) {
         Layout layout = podSet.layout();
         return podSet.kind() == PodSet.Kind.BROKER

@@ -23,10 +23,12 @@ import java.util.stream.IntStream;
  * only: Kafka puts them into its settings itself.
  */
 public final class InheritedLogins {
-    /** What begins the names of the variables with passwords. */
+    /** The prefix of the environment variables with passwords. */
     public static final String VARIABLE = "INHERITED_";
 
-    private static final String OF_CLIENTS = VARIABLE + "CLIENT_PASSWORDS";
+    /** The environment variable with the list of all clients' passwords. */
+    public static final String OF_CLIENTS = VARIABLE + "CLIENT_PASSWORDS";
+
     private static final String OF_CLIENT = VARIABLE + "CLIENT_PASSWORD_";
 
     private static final String PROVIDERS = "config.providers";
@@ -56,41 +58,22 @@ public final class InheritedLogins {
     /** Names of the variables that a container or its script sets. */
     public static Set<String> names(PodSet podSet) {
         Set<String> names = new TreeSet<>(variables(podSet).keySet());
-        logins(podSet.layout())
-                .filter(inherited -> hasClients(podSet, inherited))
-                .ifPresent(inherited -> IntStream.rangeClosed(
-                                1, inherited.clientUsers().size())
-                        .forEach(user -> names.add(OF_CLIENT + user)));
+        names.addAll(clientVariables(podSet));
         return names;
     }
 
-    /** Lines for the shell that give each client's password a variable of its own: the Secret has them in one list. */
-    public static String clientPasswords(PodSet podSet) {
-        return logins(podSet.layout())
+    /** The variables into which {@code start.sh} splits {@link #OF_CLIENTS}, one for each client. */
+    public static List<String> clientVariables(PodSet podSet) {
+        int clients = logins(podSet.layout())
                 .filter(inherited -> hasClients(podSet, inherited))
-                .map(inherited -> """
-                        # The passwords of clients are in one list.
-                        set -f
-                        set -- $(printf %%s "$%1$s" | tr ',;' '  ')
-                        set +f
-                        [ $# -ge %2$s ] || { echo "client-passwords in the Secret %3$s has $# passwords for %2$s users." >&2; exit 1; }
-                        """.formatted(
-                                        OF_CLIENTS,
-                                        inherited.clientUsers().size(),
-                                        inherited.passwords().orElseThrow())
-                        + exports(inherited.clientUsers().size()))
-                .orElse("");
+                .map(inherited -> inherited.clientUsers().size())
+                .orElse(0);
+        return IntStream.rangeClosed(1, clients)
+                .mapToObj(user -> OF_CLIENT + user)
+                .toList();
     }
 
-    private static String exports(int users) {
-        StringBuilder lines = new StringBuilder();
-        for (int user = 1; user <= users; user++) {
-            lines.append("export " + OF_CLIENT + user + "=\"${" + user + "}\"\n");
-        }
-        return lines.toString();
-    }
-
-    /** What {@code server.properties} says about them. */
+    /** The settings in {@code server.properties} for these logins. */
     static Map<String, String> of(PodSet podSet) {
         Map<String, String> lines = new LinkedHashMap<>();
         Layout layout = podSet.layout();
@@ -158,7 +141,7 @@ public final class InheritedLogins {
         return options.toString();
     }
 
-    /** How Kafka's tools log in from the pods of a set: what a controller asks may be a controller of the installation before. */
+    /** How Kafka's tools log in from the pods of a set. A controller's tools may connect to a controller of the old installation. */
     static Map<String, String> ofTools(PodSet podSet) {
         Map<String, String> lines =
                 new LinkedHashMap<>(Map.of("security.protocol", SecurityProtocol.SASL_PLAINTEXT.toString()));

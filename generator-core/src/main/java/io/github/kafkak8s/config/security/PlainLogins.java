@@ -20,31 +20,6 @@ public final class PlainLogins {
 
     private static final Pattern NOT_IN_VARIABLES = Pattern.compile("[^A-Za-z0-9]");
 
-    /** Here and not in {@code server.properties}, where a chart's values can replace the list. */
-    private static final String ADD_PROVIDER = """
-            # Kafka reads the users of SASL PLAIN from the environment, with one more config provider.
-            providers=$(sed -n 's/^config[.]providers=\\(..*\\)/\\1,/p' "$config" | tail -n 1)
-            printf 'config.providers=%%s\\n' "${providers}%s" >>"$config"
-            # A container that restarts before its turn in an update lacks new variables. These users cannot log in until then.
-            """.formatted(PROVIDER);
-
-    /**
-     * Kafka resolves references again in what it has resolved, so not even a dollar sign may stay. Octal escapes end at 255, and how Java
-     * decodes other characters in variables depends on the image. Kafka lets nobody log in with an empty password.
-     */
-    private static final String ESCAPE = """
-            # password VARIABLE PLACE: escapes each byte, so that JAAS reads quotes and line breaks as they are.
-            password() {
-              bytes=$(printenv "$1" | od -An -v -to1)
-              bytes=$(printf %s "$bytes" | tr -dc 0-7 | sed 's/.../ &/g')
-              case $bytes in
-                " 012") echo "The password in $2 is empty." >&2; exit 1 ;;
-                *" "[23]*) echo "The password in $2 contains characters other than ASCII." >&2; exit 1 ;;
-              esac
-              export "$1=$(printf %s "${bytes% 012}" | tr ' ' '\\134')"
-            }
-            """;
-
     private PlainLogins() {}
 
     /** The variables of a container, with the keys of the Secrets that they come from. */
@@ -53,36 +28,13 @@ public final class PlainLogins {
         for (Listener listener : listeners(podSet)) {
             PlainUsers users = listener.plainUsers().orElseThrow();
             if (users instanceof PlainUsers.Jaas jaas) {
-                variables.put(ofEntry(listener), EnvironmentSource.secretKey(jaas.secret(), jaas.key()));
+                variables.put(entryVariable(listener), EnvironmentSource.secretKey(jaas.secret(), jaas.key()));
             }
             names(listener)
-                    .forEach(user ->
-                            variables.put(ofUser(listener, user), EnvironmentSource.secretKey(users.secret(), user)));
+                    .forEach(user -> variables.put(
+                            passwordVariable(listener, user), EnvironmentSource.secretKey(users.secret(), user)));
         }
         return variables;
-    }
-
-    /** The lines of {@code start.sh} that prepare the variables for Kafka; none without such users. */
-    public static String script(PodSet podSet) {
-        List<Listener> listeners = listeners(podSet);
-        if (listeners.isEmpty()) {
-            return "";
-        }
-        StringBuilder lines = new StringBuilder(ADD_PROVIDER);
-        if (listeners.stream().anyMatch(listener -> !isWhole(listener))) {
-            lines.append(ESCAPE);
-        }
-        for (Listener listener : listeners) {
-            if (isWhole(listener)) {
-                lines.append(
-                        "export %1$s=\"${%1$s-%2$s}\"\n".formatted(ofEntry(listener), Jaas.entry(Login.PLAIN, "")));
-            }
-            String secret = listener.plainUsers().orElseThrow().secret();
-            names(listener)
-                    .forEach(user -> lines.append("password %s \"the key %s of the Secret %s\"\n"
-                            .formatted(ofUser(listener, user), user, secret)));
-        }
-        return lines.toString();
     }
 
     /** The users of a listener that the description names. */
@@ -90,7 +42,7 @@ public final class PlainLogins {
         return listener.plainUsers().orElse(null) instanceof PlainUsers.InSecret listed ? listed.users() : List.of();
     }
 
-    /** What {@code server.properties} says about the provider. */
+    /** The setting in {@code server.properties} that defines the config provider. */
     static Map<String, String> provider(PodSet podSet) {
         return listeners(podSet).isEmpty()
                 ? Map.of()
@@ -100,23 +52,26 @@ public final class PlainLogins {
     /**
      * The JAAS entry of a listener with such users.
      *
-     * @param options further ones, for which an entry from a Secret has no place
+     * @param options further JAAS options, which cannot be added to an entry from a Secret
      */
     static String entry(Listener listener, String options) {
-        return isWhole(listener)
-                ? reference(ofEntry(listener))
+        return hasJaasEntry(listener)
+                ? reference(entryVariable(listener))
                 : Jaas.entry(
                         Login.PLAIN,
                         names(listener).stream()
-                                .map(user -> " user_" + user + "=\"" + reference(ofUser(listener, user)) + "\"")
+                                .map(user ->
+                                        " user_" + user + "=\"" + reference(passwordVariable(listener, user)) + "\"")
                                 .collect(Collectors.joining("", options, "")));
     }
 
-    private static boolean isWhole(Listener listener) {
+    /** Whether a Secret contains the listener's whole JAAS entry, instead of one password for each user. */
+    public static boolean hasJaasEntry(Listener listener) {
         return listener.plainUsers().orElse(null) instanceof PlainUsers.Jaas;
     }
 
-    private static List<Listener> listeners(PodSet podSet) {
+    /** The listeners that have PLAIN users. */
+    public static List<Listener> listeners(PodSet podSet) {
         return podSet.clientListeners().stream()
                 .filter(listener -> listener.plainUsers().isPresent())
                 .toList();
@@ -126,12 +81,16 @@ public final class PlainLogins {
         return "${" + PROVIDER + ":" + variable + "}";
     }
 
-    private static String ofEntry(Listener listener) {
+    /** The environment variable with a listener's whole JAAS entry. */
+    public static String entryVariable(Listener listener) {
         return "PLAIN_JAAS_" + listener.name();
     }
 
-    /** By name and not by position: a container that restarts during an update has the new settings and the old variables. */
-    private static String ofUser(Listener listener, String user) {
+    /**
+     * The environment variable with a user's password. It is named after the user and not after a position, because a container that
+     * restarts during an update has the new settings and the old variables.
+     */
+    public static String passwordVariable(Listener listener, String user) {
         return "PLAIN_PASSWORD_" + listener.name() + "_"
                 + NOT_IN_VARIABLES
                         .matcher(user)

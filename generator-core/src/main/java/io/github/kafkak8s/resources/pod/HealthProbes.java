@@ -7,6 +7,7 @@ import io.github.kafkak8s.config.security.AdminConfig;
 import io.github.kafkak8s.layout.PodSet;
 import io.github.kafkak8s.layout.Port;
 import io.github.kafkak8s.scripts.SyncScripts;
+import io.github.kafkak8s.text.TextFile;
 
 /**
  * Probes that no log recovery fails: Kafka opens its ports only after it (KAFKA-14658). Kafka has no liveness probe: the
@@ -50,12 +51,12 @@ public final class HealthProbes {
         return new ProbeBuilder().withNewExec().withCommand(command).endExec();
     }
 
-    /** Through bash's own sockets: the image need not have nc. */
     private static ProbeBuilder fourLetterWord(String word, String answer) {
-        String port = Integer.toString(Port.ZOOKEEPER_CLIENT.number());
-        return command(
-                "/bin/bash",
-                "-c",
-                "exec 3<>/dev/tcp/127.0.0.1/" + port + " && echo " + word + " >&3 && grep -q " + answer + " <&3");
+        String script = TextFile.of(HealthProbes.class, "four-letter-word.sh")
+                .with("PORT", Port.ZOOKEEPER_CLIENT.number())
+                .with("WORD", word)
+                .with("ANSWER", answer)
+                .inline();
+        return command("/bin/bash", "-c", script);
     }
 }
