@@ -14,12 +14,13 @@ import io.github.kafkak8s.model.listener.Listener;
 import io.github.kafkak8s.model.listener.PlainUsers;
 import io.github.kafkak8s.model.listener.SecurityProtocol;
 import io.github.kafkak8s.model.network.NetworkPeer;
+import io.github.kafkak8s.text.TextFile;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The parts of the review page about connections: who can open them, and how. */
+/** The section of the review page that shows which clients can connect, and how they log in. */
 final class ClientPage {
     private static final Map<SecurityProtocol, String> LOGINS = Map.of(
             SecurityProtocol.PLAINTEXT, "none (unencrypted)",
@@ -29,7 +30,6 @@ final class ClientPage {
 
     private ClientPage() {}
 
-    /** How clients connect. */
     static void section(Page page, Layout layout) {
         page.section("Connect clients").table("Listener", "`bootstrap.servers`", "Authentication", "Allowed clients");
         for (Listener listener : layout.clientListeners()) {
@@ -151,30 +151,21 @@ final class ClientPage {
 
     private static void users(Page page, Layout layout) {
         PodSet brokers = layout.brokers();
-        String kubectl = "kubectl -n " + layout.cluster().namespace().name() + " exec ";
-        String server = "  " + AdminConfig.server(layout) + " \\";
-        if (encrypted(layout).anyMatch(Listener::isScram)) {
-            page.text(
-                            "To create a user, run this command. It asks for the password, which therefore stays out of your shell history and the"
-                                    + " process list. Use only ASCII characters, and no backslashes or quotation marks:")
-                    .commands(
-                            "bash -c 'read -rsp \"Password: \" password && printf \"SCRAM-SHA-512=iterations=8192,password=%s\\n\" \"$password\"' | \\",
-                            "  " + kubectl + "-i " + brokers.pod(0) + " -- "
-                                    + brokers.scripts().path("kafka-configs") + " \\",
-                            server,
-                            "  --alter --entity-type users --entity-name USER --add-config-file /dev/stdin");
+        String commands = TextFile.of(ClientPage.class, "users.md")
+                .when("SCRAM", encrypted(layout).anyMatch(Listener::isScram))
+                .when("ACLS", layout.hasAcls())
+                .with("NAMESPACE", layout.cluster().namespace().name())
+                .with("BROKER", brokers.pod(0))
+                .with("KAFKA_CONFIGS", brokers.scripts().path("kafka-configs"))
+                .with("KAFKA_ACLS", brokers.scripts().path("kafka-acls"))
+                .with("SERVER_OPTIONS", AdminConfig.server(layout))
+                .text();
+        if (!commands.isEmpty()) {
+            page.text(commands);
         }
         if (!layout.hasAcls()) {
             return;
         }
-        page.text("""
-                        This command allows a user to read and write all topics, and to use all consumer groups, whose names begin with `orders`.
-                        With a client certificate, the user is the certificate's subject, such as `User:CN=orders,O=shop`:
-                        """)
-                .commands(
-                        kubectl + brokers.pod(0) + " -- " + brokers.scripts().path("kafka-acls") + " \\",
-                        server,
-                        "  --add --allow-principal User:USER --producer --consumer --topic orders --group orders --resource-pattern-type prefixed");
         for (Listener listener : layout.clientListeners()) {
             if (listener.protocol() == SecurityProtocol.SSL
                     && listener.certificates().isPresent()) {

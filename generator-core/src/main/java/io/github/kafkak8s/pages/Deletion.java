@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 
-/** The section of the review page on how to delete the cluster: what is lost with it, and what stays. */
+/** The section of the review page that shows how to delete the cluster, and which data is then lost or kept. */
 final class Deletion {
     private Deletion() {}
 
@@ -41,7 +41,8 @@ final class Deletion {
                     deletes
                             + " and the Namespace, which contains their claims. Kubernetes removes the volumes only after the claims. The records stay on the nodes.");
         } else {
-            // By name: a label would also select claims whose volumes a provisioner deletes.
+            // The command names the claims, because a label would also select claims whose volumes a provisioner
+            // deletes.
             page.text(deletes + ". The command waits until you delete their claims:")
                     .commands("kubectl -n " + namespace + " delete pvc " + String.join(" ", claims))
                     .text("The records stay on the nodes.");
@@ -55,7 +56,7 @@ final class Deletion {
                         + " --type json -p '[{\"op\": \"remove\", \"path\": \"/spec/claimRef/uid\"}]'");
     }
 
-    /** Without static volumes. */
+    /** The steps for a cluster without static PersistentVolumes. */
     private static void provisioned(Page page, Layout layout) {
         KafkaCluster cluster = layout.cluster();
         List<String> lost = with(layout, (podSet, data) -> !isRetained(podSet, data) && isLost(podSet, data));
@@ -91,7 +92,7 @@ final class Deletion {
         }
     }
 
-    /** The pod sets that have such a volume. */
+    /** The names of the pod sets that have a matching volume. */
     private static List<String> with(Layout layout, BiPredicate<PodSet, DataVolume> such) {
         return layout.podSets().stream()
                 .filter(podSet -> DataVolume.of(podSet).stream().anyMatch(data -> such.test(podSet, data)))

@@ -14,7 +14,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** The part of the review page that compares the environments of a cluster: what their descriptions say differently. */
+/** The part of the review page that lists the options that differ between the environments of a cluster. */
 final class EnvironmentPage {
     private EnvironmentPage() {}
 
@@ -44,7 +44,7 @@ final class EnvironmentPage {
         return Stream.concat(Stream.of(first), others.stream()).toArray(String[]::new);
     }
 
-    /** By path: the description, and what topics become by it. */
+    /** The options of a description by path, including the settings that are derived for its topics. */
     private static Map<String, String> options(KafkaCluster cluster) {
         Map<String, String> options = new LinkedHashMap<>();
         Layout layout = Layout.of(cluster);
@@ -86,7 +86,7 @@ final class EnvironmentPage {
         }
     }
 
-    /** Whether its parts say more than itself: sizes, versions and the like are one word. */
+    /** Whether a record is compared by its components. A record with its own text form, such as a size, is one value. */
     private static boolean isGroup(Record group) {
         return group.toString().startsWith(group.getClass().getSimpleName() + "[");
     }

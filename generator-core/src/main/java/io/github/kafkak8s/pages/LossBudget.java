@@ -10,11 +10,11 @@ import io.github.kafkak8s.model.storage.EmptyDir;
 import java.util.List;
 import java.util.Map;
 
-/** What the cluster survives: the part of the review page that counts copies and votes. */
+/** The part of the review page that shows how many pods, nodes and disks the cluster can lose. */
 final class LossBudget {
     private LossBudget() {}
 
-    /** Sections about pods and nodes that are away, and about emptyDirs, unless their loss was accepted. */
+    /** Adds a section on pods and nodes that are down, and a section on emptyDirs whose data loss was not accepted. */
     static void sections(Page page, Layout layout) {
         if (layout.brokerCount() > 1) {
             away(page.section("Fault tolerance"), layout);
@@ -62,7 +62,7 @@ final class LossBudget {
                 .forEach(podSet -> page.item(nodes(podSet)));
     }
 
-    /** How many of these brokers the quorum can do without. Brokers that are also controllers lose metadata and votes with their disks. */
+    /** The number of these brokers that the quorum can lose. A broker that is also a controller loses metadata and its vote with its disk. */
     private static int votes(PodSet brokers) {
         return brokers.isQuorum() ? (brokers.group().count() - 1) / 2 : Integer.MAX_VALUE;
     }
@@ -170,7 +170,7 @@ final class LossBudget {
         return count + (count == 1 ? " pod" : " pods");
     }
 
-    /** 0 for what only the brokers know, such as a reference to a file. */
+    /** Returns 0 for a value that only the brokers can resolve, such as a reference to a file. */
     private static int number(String text) {
         return text.strip().matches("[+]?[0-9]{1,9}") ? Integer.parseInt(text.strip()) : 0;
     }

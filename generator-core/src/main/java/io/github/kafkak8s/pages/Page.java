@@ -3,7 +3,7 @@ package io.github.kafkak8s.pages;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Writes a Markdown page from top to bottom. Blank lines between paragraphs, lists, tables and code come by themselves. */
+/** Writes a Markdown page from top to bottom. The page inserts the blank lines between paragraphs, lists, tables and code. */
 final class Page {
     private final StringBuilder text = new StringBuilder();
     /** The first character of the list or table that the next line can continue; otherwise a blank. */
@@ -55,7 +55,7 @@ final class Page {
         return add(cells(cells));
     }
 
-    /** Each as code, separated by commas. */
+    /** Formats each name as code, and separates the names with commas. */
     static String names(List<String> names) {
         return names.stream().map(name -> "`" + name + "`").collect(Collectors.joining(", "));
     }

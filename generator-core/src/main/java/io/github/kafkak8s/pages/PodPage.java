@@ -14,11 +14,11 @@ import io.github.kafkak8s.scripts.SyncScripts;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** What a reviewer should know about pods: items of the review page. */
+/** The items of the review page about pods. */
 final class PodPage {
     private PodPage() {}
 
-    /** What runs next to the main containers. */
+    /** Lists the containers that run next to the main containers. */
     static void additions(Page page, Layout layout) {
         for (PodSet podSet : layout.podSets()) {
             Additions additions = PodAdditions.of(podSet);
@@ -44,7 +44,7 @@ final class PodPage {
         return "`" + container.name() + "` (`" + container.image().reference() + "`).";
     }
 
-    /** Pools and racks, if there are any. */
+    /** Lists the broker pools and racks, if there are any. */
     static void brokers(Page page, Layout layout) {
         List<PodSet> brokers = layout.allBrokers();
         if (brokers.size() > 1) {
@@ -77,7 +77,7 @@ final class PodPage {
                         + " minutes until the other pods form a majority without it. It then waits ";
     }
 
-    /** How pods stop and start. */
+    /** Explains how pods stop and start. */
     static void rolls(Page page, Layout layout) {
         String exec = "kubectl exec -n " + layout.cluster().namespace().name() + " POD -- ";
         page.item(

@@ -22,9 +22,9 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** Lists what must exist before the manifests are applied: Secrets, StorageClasses, operators and the like. */
+/** Lists the objects and operators that must exist before the manifests are applied, such as Secrets and StorageClasses. */
 final class Prerequisites {
-    /** Said of the namespace in the first item. */
+    /** The first item has this phrase if the manifests create the namespace. */
     static final String CREATED = "which these manifests create";
 
     private final Set<String> inNamespace = new TreeSet<>();
@@ -36,7 +36,7 @@ final class Prerequisites {
         this.kubernetes = kubernetes;
     }
 
-    /** The items of a list. References that are optional are left out. */
+    /** One list item for each prerequisite. Optional references are left out. */
     static List<String> of(Layout layout, List<Workload> workloads, ResourceSet resources) {
         Prerequisites needed = new Prerequisites(layout.cluster().kubernetes());
         for (Workload workload : workloads) {
@@ -174,7 +174,7 @@ final class Prerequisites {
         }
     }
 
-    /** Without a name, Kubernetes uses its default, or none. */
+    /** An empty name is no prerequisite, because Kubernetes then uses its default class, or no class. */
     private void inCluster(String kind, String name) {
         if (!name.isEmpty()) {
             inCluster.add(named(kind, name));

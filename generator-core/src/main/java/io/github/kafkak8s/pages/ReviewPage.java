@@ -19,7 +19,7 @@ import java.util.SortedMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** README.md beside the manifests: what will run, for somebody who reviews them. */
+/** Renders README.md, the page next to the manifests that describes the cluster for a reviewer. */
 public final class ReviewPage {
     private ReviewPage() {}
 
@@ -160,7 +160,7 @@ public final class ReviewPage {
                 + to;
     }
 
-    /** What a reviewer decides on, and what the description alone does not say. */
+    /** Lists the choices that a reviewer must approve, and the consequences that the description does not show. */
     private static void summary(Page page, Layout layout, List<String> more) {
         more.forEach(page::item);
         for (PodSet podSet : layout.podSets()) {

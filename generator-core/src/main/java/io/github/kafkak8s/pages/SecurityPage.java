@@ -15,11 +15,10 @@ import io.github.kafkak8s.model.network.Networking;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** What the review page says about the protection of connections. */
+/** The items of the review page about the protection of connections. */
 final class SecurityPage {
     private SecurityPage() {}
 
-    /** What a reviewer decides on. */
     static void addTo(Page page, Layout layout) {
         if (!layout.isEncrypted()) {
             page.item(
@@ -110,7 +109,7 @@ final class SecurityPage {
                         + clients(layout, companion.settings().peers()) + ".");
     }
 
-    /** Unlike a listener, a companion without peers is closed. */
+    /** A companion without peers admits no client, whereas a listener without peers admits all clients. */
     private static String clients(Layout layout, List<NetworkPeer> peers) {
         if (!layout.cluster().networking().networkPolicies()) {
             return "all that can reach the pods";

@@ -15,7 +15,7 @@ import io.github.kafkak8s.model.storage.StorageClass;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Where data is and what happens to it: the part of the review page with one sentence for each volume. */
+/** The part of the review page that shows, for each volume, where the data is stored and when it is deleted. */
 final class StoragePage {
     private StoragePage() {}
 
@@ -93,7 +93,7 @@ final class StoragePage {
         return text;
     }
 
-    /** What deletes claims. Bold text marks where records are lost. */
+    /** Explains which events delete the claims. Bold text marks the events that delete records. */
     private static String kept(PodSet podSet) {
         ClaimRetention retention = podSet.group().pods().claimRetention();
         if (retention.equals(ClaimRetention.KEPT)) {
@@ -111,7 +111,7 @@ final class StoragePage {
 
     private static String emptyDir(PodSet podSet, DataVolume data, EmptyDir emptyDir) {
         boolean disk = emptyDir.medium() == EmptyDir.Medium.DISK;
-        // The kubelet makes a tmpfs as large as the limit: what is full there is a failed write.
+        // In memory, the limit is the size of the tmpfs, so a write fails before the pod can be evicted.
         boolean evicted = disk && emptyDir.sizeLimit().isPresent();
         String text = "each pod has an emptyDir"
                 + emptyDir.sizeLimit().map(limit -> " of at most " + limit).orElse("")

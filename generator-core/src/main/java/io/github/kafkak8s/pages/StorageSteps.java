@@ -8,16 +8,17 @@ import io.github.kafkak8s.model.pod.PodSecurity;
 import io.github.kafkak8s.model.storage.HostPathVolumes;
 import io.github.kafkak8s.model.storage.LocalVolume;
 import io.github.kafkak8s.model.storage.LocalVolumes;
+import io.github.kafkak8s.text.TextFile;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** What somebody must do about storage by hand: the parts of the review page with commands. */
+/** The parts of the review page with the manual steps for storage. */
 final class StorageSteps {
     private StorageSteps() {}
 
-    /** What to do on the nodes before the manifests are applied. */
+    /** The steps that prepare the nodes before the manifests are applied. */
     static void onNodes(Page page, Layout layout) {
         for (PodSet podSet : layout.podSets()) {
             for (DataVolume data : DataVolume.of(podSet)) {
@@ -60,25 +61,14 @@ final class StorageSteps {
         byNode.forEach((node, paths) -> page.item("`" + node + "`: `" + String.join("`, `", paths) + "`"));
     }
 
-    /** A section on claims that grow, or nothing. */
+    /** Adds the section on volume expansion, if any claim has grown. */
     static void growth(Page page, KafkaCluster cluster) {
         if (DataVolume.of(cluster).stream().noneMatch(DataVolume::isGrown)) {
             return;
         }
-        page.section("Expand the volumes")
-                .text("""
-                        The claims in these manifests request the new size. The StatefulSet's claim template is immutable and keeps the original size.
-                        The StorageClass must have `allowVolumeExpansion: true`. The StatefulSet controller created the claims and owns their size field,
-                        so add `--force-conflicts` the first time you apply the new size:
-                        """)
-                .commands(
-                        "kubectl apply --server-side --force-conflicts -k .",
-                        "kubectl -n " + cluster.namespace().name() + " get pvc -l app.kubernetes.io/instance="
-                                + cluster.name())
-                .text("""
-                        With the chart, use `helm upgrade --take-ownership`, which needs Helm 3.17 or newer. With Helm 4, also add
-                        `--server-side=true --force-conflicts`. The expansion is complete when `CAPACITY` shows the new size. Some storage drivers
-                        expand a volume only when its pod restarts. Keep `grownFrom` for as long as the StatefulSet exists.
-                        """);
+        page.text(TextFile.of(StorageSteps.class, "expand-volumes.md")
+                .with("NAMESPACE", cluster.namespace().name())
+                .with("CLUSTER", cluster.name())
+                .text());
     }
 }

@@ -12,6 +12,7 @@ import io.github.kafkak8s.layout.Login;
 import io.github.kafkak8s.layout.PodSet;
 import io.github.kafkak8s.model.provisioning.Application.Use;
 import io.github.kafkak8s.model.provisioning.Topic;
+import io.github.kafkak8s.text.TextFile;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -30,31 +31,19 @@ final class TopicPage {
 
     private TopicPage() {}
 
-    /** How new topics are replicated, and how to change what Kafka keeps of it. */
+    /** The default replication of new topics, and the command that changes the stored {@code min.insync.replicas}. */
     static void replication(Page page, Layout layout) {
         Map<String, String> settings = ServerProperties.replication(layout.cluster());
-        String minimum = settings.get("min.insync.replicas");
-        String topics = "By default, new topics have replication factor " + settings.get("default.replication.factor")
-                + " and `min.insync.replicas` " + minimum + ".";
-        if (!layout.cluster().version().keepsFirstMinInsync()) {
-            page.item(topics);
-            return;
-        }
         PodSet brokers = layout.brokers();
-        page.item(topics + " "
-                + """
-                Kafka stores `min.insync.replicas` when the cluster first starts, or when you upgrade its features to 4.1 or newer.
-                  If you change the setting later, also run:
-
-                  ```sh
-                  kubectl -n %s exec %s -- %s \\
-                    %s --alter --entity-type brokers --entity-default --add-config min.insync.replicas=%s
-                  ```""".formatted(
-                                layout.cluster().namespace().name(),
-                                brokers.pod(0),
-                                brokers.scripts().path("kafka-configs"),
-                                AdminConfig.server(layout),
-                                minimum));
+        page.item(TextFile.of(TopicPage.class, "replication.md")
+                .with("FACTOR", settings.get("default.replication.factor"))
+                .with("MINIMUM", settings.get("min.insync.replicas"))
+                .when("STORED_MINIMUM", layout.cluster().version().keepsFirstMinInsync())
+                .with("NAMESPACE", layout.cluster().namespace().name())
+                .with("BROKER", brokers.pod(0))
+                .with("KAFKA_CONFIGS", brokers.scripts().path("kafka-configs"))
+                .with("SERVER_OPTIONS", AdminConfig.server(layout))
+                .inline());
     }
 
     static void section(Page page, Layout layout) {
@@ -83,7 +72,7 @@ final class TopicPage {
                                 + "-verify   # this Job fails if Kafka differs from the description");
     }
 
-    /** When to delete finished Jobs: Kubernetes runs a Job of one name once, and the name has a digest of the Job before its decorations. */
+    /** Explains when to delete finished Jobs. Kubernetes runs each Job name once, and the digest in the name ignores decorations. */
     static void runAgain(Page page, Layout layout) {
         if (layout.hasJobs()) {
             page.text("""

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
 
-/** What the pods request in total, counted from the rendered objects. */
+/** Sums the resources that the pods of the rendered objects request. */
 final class Totals {
     private long pods;
     private long millis;
@@ -23,12 +23,12 @@ final class Totals {
 
     private Totals() {}
 
-    /** A table with one row for each StatefulSet or what else has pods, and their sum. */
+    /** Adds a table with one row for each workload, and a row with the sum. */
     static void table(Page page, KafkaCluster cluster, List<Workload> workloads, ResourceSet resources) {
         page.table("Workload", "Pods", "CPU request per pod", "Memory per pod", "Persistent storage per pod");
         Totals total = new Totals();
         for (Workload workload : workloads) {
-            // How many pods a DaemonSet has is up to the nodes.
+            // The number of a DaemonSet's pods depends on the nodes, and is unknown here.
             int pods = workload.pods().orElse(0);
             Totals one = new Totals();
             one.addPod(workload, 0, resources);
@@ -61,7 +61,7 @@ final class Totals {
         }
     }
 
-    /** The claim of a pod, where it is an object of its own: it may have grown beyond the template. */
+    /** A pod's claim, if the manifests contain the claim as an object. Such a claim can be larger than its template. */
     private static Optional<PersistentVolumeClaim> claim(String name, ResourceSet resources) {
         return resources.objects().stream()
                 .filter(PersistentVolumeClaim.class::isInstance)
@@ -70,7 +70,7 @@ final class Totals {
                 .findFirst();
     }
 
-    /** As the scheduler counts: init containers run alone, one after another. */
+    /** A pod's request as the scheduler computes it. Init containers run alone, one after another. */
     private static long ofPod(Part pod, String resource) {
         long together = requests(pod.at("containers"), resource).sum();
         long alone = requests(pod.at("initContainers"), resource).max().orElse(0);
@@ -81,7 +81,7 @@ final class Totals {
         return containers.items().stream().mapToLong(container -> request(container, resource));
     }
 
-    /** Thousandths of a CPU, or bytes. A container that a decoration added may request nothing. */
+    /** A container's request in millicores or bytes. A container that a decoration added may request nothing. */
     private static long request(Part holder, String resource) {
         Part amount = holder.at("resources", "requests", resource);
         return amount.isEmpty()

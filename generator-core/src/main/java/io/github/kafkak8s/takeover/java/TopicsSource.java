@@ -1,6 +1,7 @@
 package io.github.kafkak8s.takeover.java;
 
 import io.github.kafkak8s.model.provisioning.Topic;
+import io.github.kafkak8s.text.TextFile;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -35,21 +36,13 @@ public final class TopicsSource {
         for (int part = 1; part <= parts.size() && !isOne; part++) {
             methods.append(method("private static Topic[] part" + part, parts.get(part - 1)));
         }
-        return """
-                package %1$s;
-
-                import %2$s;
-                %3$s
-                /** The topics of a running Kafka cluster. */
-                public final class %4$s {
-                    private %4$s() {}
-                %5$s}
-                """.formatted(
-                        packageName,
-                        Topic.class.getName(),
-                        isOne ? "" : "import java.util.stream.Stream;\n",
-                        className,
-                        methods);
+        return TextFile.of(TopicsSource.class, "topics-class.txt")
+                .with("PACKAGE", packageName)
+                .with("TOPIC_TYPE", Topic.class.getName())
+                .when("SEVERAL_PARTS", !isOne)
+                .with("CLASS", className)
+                .with("METHODS", methods)
+                .text();
     }
 
     private static String method(String declaration, String result) {

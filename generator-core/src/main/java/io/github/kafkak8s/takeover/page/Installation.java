@@ -19,28 +19,28 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What runs, and what takes its place.
+ * A running installation, and the description that replaces it.
  *
- * @param objects those of its namespace
- * @param sets that run Kafka
- * @param cluster their description
+ * @param objects the objects in the installation's namespace
+ * @param sets the StatefulSets that run Kafka
+ * @param cluster the description of the new cluster
  * @param rendered the folder with the manifests and the chart of the description
- * @param folder of the files of the takeover
+ * @param folder the folder with the files of the takeover
  */
 public record Installation(
         KubernetesObjects objects, List<KafkaSet> sets, KafkaCluster cluster, String rendered, String folder) {
-    /** The file with what ran before. */
+    /** The file with the old objects, which a rollback applies. */
     public static final String BEFORE = "before.yaml";
 
     private static final String NAME = "app.kubernetes.io/name";
     private static final String RELEASE = "meta.helm.sh/release-name";
 
-    /** The namespace as an option of {@code kubectl} and {@code helm}. */
+    /** The namespace, quoted for a shell. */
     String namespace() {
-        return " -n " + Shell.word(cluster.namespace().name());
+        return Shell.word(cluster.namespace().name());
     }
 
-    /** Whether it is a release of Helm with nothing but Kafka: then our chart can be its next revision. */
+    /** Whether the installation is a Helm release that contains only Kafka. The new chart can then be the release's next revision. */
     public boolean isRelease() {
         Field first = sets.get(0).object();
         String release = release(first);
@@ -55,6 +55,15 @@ public record Installation(
                                                 || sets.stream().anyMatch(set -> uses(set, other))));
     }
 
+    /** Whether Helm installed the old objects, in any release. The output of {@code helm get manifest} has only Helm's labels. */
+    boolean isOfHelm() {
+        Field first = sets.get(0).object();
+        return first.at("metadata", "annotations", RELEASE).isPresent()
+                || Stream.of("app.kubernetes.io/managed-by", "heritage")
+                        .anyMatch(
+                                label -> first.text("metadata", "labels", label).equals("Helm"));
+    }
+
     private static String release(Field object) {
         return object.text("metadata", "annotations", RELEASE);
     }
@@ -64,7 +73,7 @@ public record Installation(
         return own(sets);
     }
 
-    /** The same for any StatefulSets or Deployments of one namespace. */
+    /** The given StatefulSets or Deployments of one namespace, and the Services, ConfigMaps and claims that their pods use. */
     public static List<Field> own(List<KafkaSet> sets) {
         return sets.get(0).objects().all().stream()
                 .filter(KubernetesObjects::isRead)
@@ -88,7 +97,7 @@ public record Installation(
         return sets.stream().filter(KafkaSet::isBroker).toList();
     }
 
-    /** The old Services whose addresses clients outside know: they stay, and find the new pods. */
+    /** The old Services whose addresses external clients use. These Services stay, and select the new pods. */
     List<Field> keptServices() {
         return cluster.listeners().stream()
                 .filter(listener -> listener.access() instanceof Access.Addresses)
@@ -119,7 +128,7 @@ public record Installation(
         return labels;
     }
 
-    /** What a selector of the old objects asks for. */
+    /** The labels that a selector of the old objects requires. */
     static Map<String, String> labels(Field selector) {
         Map<String, String> labels = new TreeMap<>();
         selector.entries().forEach((key, value) -> labels.put(key, value.text()));
@@ -127,7 +136,7 @@ public record Installation(
     }
 
     /**
-     * What ran before, as it can be applied again.
+     * The old objects as YAML that {@code kubectl apply} accepts.
      *
      * @param elsewhere the namespace of objects that name none
      */

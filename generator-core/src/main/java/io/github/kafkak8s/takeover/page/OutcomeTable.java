@@ -3,26 +3,16 @@ package io.github.kafkak8s.takeover.page;
 import io.github.kafkak8s.takeover.input.Field;
 import io.github.kafkak8s.takeover.input.KubernetesObjects;
 import io.github.kafkak8s.takeover.input.Outcome;
+import io.github.kafkak8s.text.TextFile;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** What became of every field of the input. */
+/** Renders the tables that show the outcome of each field of the input. */
 public final class OutcomeTable {
-    private static final String INTRODUCTION = """
-
-            ## Outcome of each field
-
-            The tables list the fields of the input file by line number. Each field has one of three outcomes:
-
-            - **%s**: the new cluster uses the same value.
-            - **%s**: kafka-k8s or Kubernetes chooses the value, which may differ from the old one.
-            - **%s**: the field no longer applies, and nothing replaces it. Check whether you still need it.
-            """.formatted(Outcome.KEPT, Outcome.OURS, Outcome.LEFT);
-
-    /** What every pod of ours has in a way of its own, or what Kubernetes has anyway. */
+    /** The fields whose values kafka-k8s or Kubernetes always chooses, each with the reason that the table shows. */
     private static final List<Map.Entry<Pattern, String>> OURS = List.of(
             why("(apiVersion|kind|metadata(\\..*)?)", "kafka-k8s writes its own labels and other metadata"),
             why(
@@ -56,7 +46,7 @@ public final class OutcomeTable {
     /**
      * A table for each object.
      *
-     * @param own objects of the installation; others are named only
+     * @param own the objects of the installation; other objects are only listed by name
      */
     public static String of(KubernetesObjects objects, List<Field> own) {
         String rows = own.stream()
@@ -73,7 +63,12 @@ public final class OutcomeTable {
                 ? ""
                 : "\nThese objects in the input do not belong to this installation: "
                         + others.stream().map(object -> code(object.path())).collect(Collectors.joining(", ")) + ".\n";
-        return INTRODUCTION + rows + rest;
+        String introduction = TextFile.of(OutcomeTable.class, "outcomes.md")
+                .with("KEPT", Outcome.KEPT)
+                .with("OURS", Outcome.OURS)
+                .with("LEFT", Outcome.LEFT)
+                .text();
+        return "\n" + introduction + rows + rest;
     }
 
     private static String row(Field object, Field part) {
@@ -99,7 +94,7 @@ public final class OutcomeTable {
                 + (reason.isEmpty() ? "" : ": " + plain(reason)) + " |\n";
     }
 
-    /** Texts of the input are never Markdown. */
+    /** Formats a text of the input as code, so that the text is never read as Markdown. */
     private static String code(String text) {
         return "`" + plain(text).replace('`', '\'') + "`";
     }

@@ -11,52 +11,48 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * What hands pods from one StatefulSet to the next.
+ * The commands of the takeover page that are repeated for each StatefulSet or Service. Each command ends with a line break.
  *
- * @param installation whose pods they are
- * @param namespace as an option of {@code kubectl}
+ * @param installation the installation whose pods the commands hand over
  */
-record PodCommands(Installation installation, String namespace) {
+record PodCommands(Installation installation) {
+    /** Keeps the claims if somebody deletes a StatefulSet without {@code --cascade=orphan}. */
+    String retainClaims() {
+        return each(set -> set.object()
+                        .text("spec", "persistentVolumeClaimRetentionPolicy", "whenDeleted")
+                        .equals("Delete")
+                ? patch(
+                        set,
+                        "{\"persistentVolumeClaimRetentionPolicy\":{\"whenDeleted\":\"Retain\",\"whenScaled\":\"Retain\"}}")
+                : "");
+    }
+
     /**
-     * Has all pods but the last ones get ready, and none replaced any more. Old StatefulSets begin with the last pod, whether another one is away or
-     * not: of three controllers, two would be.
+     * Stops the rolling update, and waits for all pods except the last pod of each StatefulSet. An old StatefulSet replaces its last pod
+     * first, even if another pod is down. Without the wait, two of three controllers could be down.
      */
     String pause() {
         List<String> others = installation.sets().stream()
                 .flatMap(set -> set.pods().subList(0, set.replicas() - 1).stream())
                 .toList();
-        String stop = each(set -> """
-                kubectl patch statefulset%s %s -p '{"spec":{"updateStrategy":{"rollingUpdate":{"partition":%s}}}}'
-                """.formatted(namespace, set.name(), set.replicas()));
-        return others.isEmpty() ? "" : stop + """
-                kubectl wait pods%s %s --for=condition=Ready --timeout=5m
-                """.formatted(namespace, Shell.words(others));
+        if (others.isEmpty()) {
+            return "";
+        }
+        return each(set ->
+                        patch(set, "{\"updateStrategy\":{\"rollingUpdate\":{\"partition\":" + set.replicas() + "}}}"))
+                + kubectl("wait pods", Shell.words(others) + " --for=condition=Ready --timeout=5m");
     }
 
-    String letGo() {
-        return "kubectl delete statefulset" + namespace + " "
-                + Shell.words(installation.sets().stream().map(KafkaSet::name).toList()) + " --cascade=orphan\n";
+    private String patch(KafkaSet set, String spec) {
+        return kubectl("patch statefulset", set.name() + " -p '{\"spec\":" + spec + "}'");
     }
 
-    /** A StatefulSet that starts its pods in order, as by default, never replaces a pod that is not ready. */
-    String deleteUnready() {
-        return """
-                for pod in %2$s; do
-                  kubectl wait pod%1$s "$pod" --for=condition=Ready --timeout=0 2>/dev/null || kubectl delete pod%1$s "$pod" --ignore-not-found --wait=false
-                done
-                """.formatted(
-                        namespace,
-                        Shell.words(installation.sets().stream()
-                                .flatMap(set -> set.pods().stream())
-                                .toList()));
-    }
-
-    /** The labels by which the new StatefulSets find them. */
+    /** Gives the pods the labels that the new StatefulSets select. */
     String labelAsNew() {
         return each(set -> label(set, installation.labels(set)));
     }
 
-    /** Those of the old ones. Services would keep a label of the new ones in their selectors where Helm does not know of it. */
+    /** Restores the pods' old labels and the Services' old selectors. Helm would not remove a selector's label that it did not add. */
     String labelAsOld() {
         return each(set -> label(set, Installation.labels(set.object().at("spec", "selector", "matchLabels"))))
                 + installation.own().stream()
@@ -67,11 +63,10 @@ record PodCommands(Installation installation, String namespace) {
     }
 
     private String label(KafkaSet set, Map<String, String> labels) {
-        return "kubectl label pods" + namespace + " --overwrite " + Shell.words(set.pods()) + " " + Shell.pairs(labels)
-                + "\n";
+        return kubectl("label pods", "--overwrite " + Shell.words(set.pods()) + " " + Shell.pairs(labels));
     }
 
-    /** Has the Services that stay choose pods by labels that old and new ones have: their old selectors would miss the new ones. */
+    /** Makes the kept Services select labels that both old and new pods have. Their old selectors would miss the new pods. */
     String selectForBoth() {
         return installation.keptServices().stream()
                 .map(service -> select(
@@ -83,18 +78,25 @@ record PodCommands(Installation installation, String namespace) {
                 .collect(Collectors.joining());
     }
 
-    /** What has a Service choose pods by these labels only. */
+    /** Replaces the selector of a Service. */
     private String select(Field service, Map<String, String> labels) {
-        return "kubectl set selector" + namespace + " service " + Shell.word(service.name()) + " "
-                + Shell.pairs(labels).replace(' ', ',') + "\n";
+        return kubectl(
+                "set selector",
+                "service " + Shell.word(service.name()) + " "
+                        + Shell.pairs(labels).replace(' ', ','));
     }
 
-    /** The status of a StatefulSet says complete after the first pod. */
+    /** Waits for the number of updated pods first, because {@code rollout status} reports success after the first pod. */
     String await() {
-        return each(set -> """
-                kubectl wait%1$s statefulset/%2$s --for='jsonpath={.status.updatedReplicas}'=%3$s --timeout=2h
-                kubectl rollout status%1$s statefulset/%2$s --timeout=2h
-                """.formatted(namespace, set.name(), set.replicas()));
+        return each(set -> kubectl(
+                        "wait",
+                        "statefulset/" + set.name() + " --for='jsonpath={.status.updatedReplicas}'=" + set.replicas()
+                                + " --timeout=2h")
+                + kubectl("rollout status", "statefulset/" + set.name() + " --timeout=2h"));
+    }
+
+    private String kubectl(String command, String arguments) {
+        return "kubectl " + command + " -n " + installation.namespace() + " " + arguments + "\n";
     }
 
     private String each(Function<KafkaSet, String> command) {

@@ -5,38 +5,22 @@ import io.github.kafkak8s.layout.Layout;
 import io.github.kafkak8s.layout.PodSet;
 import io.github.kafkak8s.model.KafkaCluster;
 import io.github.kafkak8s.takeover.input.Shell;
+import io.github.kafkak8s.text.TextFile;
 
-/** The last step of each page: the topics become a part of the description. It asks the new pods, whose tools and logins are known. */
+/** The last step of both pages, which adds the topics to the description. It uses the new pods, whose tools and logins are known. */
 public record TopicSteps(KafkaCluster cluster, String packageName, String environment) {
-    String text(int number) {
+    String text() {
         Layout layout = Layout.of(cluster);
         PodSet brokers = layout.brokers();
-        String exec = "kubectl exec -n " + Shell.word(cluster.namespace().name()) + " " + brokers.pod(0) + " -- ";
-        String options = " " + AdminConfig.server(layout) + " --describe";
-        return """
-
-                ## %s. Describe the topics
-
-                To manage the topics as code, export them with Kafka's tools. `import` writes them to a Java class, and prints the line that you add to
-                the description. Topics with the same partitions and settings do not change when you apply the result.
-
-                ```sh
-                {
-                  %s%s%s --entity-type topics &&
-                  %s%s%s
-                } >topics.txt &&
-                mvn kafka-k8s:import -Dkafka-k8s.topics=topics.txt -Dkafka-k8s.instance=%s -Dkafka-k8s.package=%s%s
-                ```
-                """.formatted(
-                        number,
-                        exec,
-                        brokers.scripts().path("kafka-configs"),
-                        options,
-                        exec,
-                        brokers.scripts().path("kafka-topics"),
-                        options,
-                        cluster.name(),
-                        Shell.word(packageName),
-                        environment.isEmpty() ? "" : " -Dkafka-k8s.environment=" + environment);
+        return TextFile.of(TopicSteps.class, "topics.md")
+                .with("NAMESPACE", Shell.word(cluster.namespace().name()))
+                .with("POD", brokers.pod(0))
+                .with("KAFKA_CONFIGS", brokers.scripts().path("kafka-configs"))
+                .with("KAFKA_TOPICS", brokers.scripts().path("kafka-topics"))
+                .with("SERVER_OPTIONS", AdminConfig.server(layout))
+                .with("CLUSTER", cluster.name())
+                .with("PACKAGE", Shell.word(packageName))
+                .with("ENVIRONMENT_OPTION", environment.isEmpty() ? "" : " -Dkafka-k8s.environment=" + environment)
+                .text();
     }
 }

@@ -5,57 +5,46 @@ import io.github.kafkak8s.model.listener.Inherited;
 import io.github.kafkak8s.takeover.input.Shell;
 import io.github.kafkak8s.takeover.running.KafkaListeners;
 import io.github.kafkak8s.takeover.running.KafkaSet;
+import io.github.kafkak8s.text.TextFile;
 import java.util.Optional;
 
-/**
- * Prints partitions that lack a copy, and those that stand still as soon as they lack one: with the old image, whose tools may be anywhere, and
- * with its password, which no list of processes shows.
- */
+/** Renders the command that lists the old cluster's under-replicated partitions, and the partitions that cannot lose another replica. */
 final class UnderReplicated {
-    /** Variables that are for brokers: two programs cannot have one port for metrics, nor all of the memory. */
-    private static final String TOOL =
-            "unset JMX_PORT KAFKA_JMX_OPTS KAFKA_OPTS; export KAFKA_HEAP_OPTS=-Xmx256m; PATH=$PATH:/opt/kafka/bin:/opt/bitnami/kafka/bin; "
-                    + "tool=$(command -v kafka-topics.sh || command -v kafka-topics || echo kafka-topics.sh); ";
-
     private UnderReplicated() {}
 
-    static String command(Installation installation, String namespace) {
+    static String command(Installation installation) {
         KafkaSet brokers = installation.brokers().get(0);
-        String describe = "\"$tool\" " + servers(installation, brokers) + " --describe --$which-partitions";
-        // The second option is of Kafka 2.4.
-        String each = "for which in under-replicated"
-                + (brokers.version().orElseThrow().isBefore(2, 4) ? "" : " at-min-isr")
-                + "; do\n    echo \"$which:\"\n    ";
-        String exec = "kubectl exec" + namespace + " " + brokers.pods().get(0) + " -c "
-                + Shell.word(brokers.container().name());
         Optional<Inherited> logins = installation
                 .cluster()
                 .security()
                 .inherited()
                 .filter(one -> one.passwords().or(one::jaas).isPresent() && one.brokerLogin() != Inherited.Login.NONE);
-        if (logins.isEmpty()) {
-            return exec + " -- sh -c '" + TOOL + each + describe + "\n  done'";
+        boolean listsAtMinIsr = !brokers.version().orElseThrow().isBefore(2, 4);
+        TextFile command = TextFile.of(UnderReplicated.class, "under-replicated.sh")
+                .with("NAMESPACE", installation.namespace())
+                .with("POD", brokers.pods().get(0))
+                .with("CONTAINER", Shell.word(brokers.container().name()))
+                .with("LISTS", listsAtMinIsr ? "under-replicated at-min-isr" : "under-replicated")
+                .with("SERVER_OPTION", servers(installation, brokers))
+                .when("LOGIN", logins.isPresent());
+        if (logins.isPresent()) {
+            Inherited inherited = logins.get();
+            Inherited.Login login = inherited.brokerLogin();
+            command.with(
+                            "SECRET",
+                            Shell.word(inherited.jaas().or(inherited::passwords).orElseThrow()))
+                    .with("KEY", inherited.jaas().isPresent() ? "broker" : "inter-broker-password")
+                    .with("MECHANISM", login)
+                    .when("JAAS_ENTRY", inherited.jaas().isPresent())
+                    .with(
+                            "MODULE",
+                            login == Inherited.Login.PLAIN ? "plain.PlainLoginModule" : "scram.ScramLoginModule")
+                    .with("USER", inherited.brokerUser());
         }
-        Inherited.Login login = logins.get().brokerLogin();
-        Optional<String> jaas = logins.get().jaas();
-        String entry = jaas.isPresent()
-                ? "%s\\n\" \"$(printf %s \"$secret\" | sed \"s/[\\\\]/&&/g\")\""
-                : "org.apache.kafka.common.security." + (login == Inherited.Login.PLAIN ? "plain.Plain" : "scram.Scram")
-                        + "LoginModule required username=\\\"%s\\\" password=\\\"%s\\\";\\n\" "
-                        + logins.get().brokerUser() + " \"$secret\"";
-        return "kubectl get secret" + namespace + " "
-                + Shell.word(jaas.or(logins.get()::passwords).orElseThrow())
-                + " -o 'jsonpath={.data." + (jaas.isPresent() ? "broker" : "inter-broker-password")
-                + "}' | base64 -d |\n  "
-                + exec.replace("kubectl exec", "kubectl exec -i")
-                + " -- sh -c '" + TOOL + "read -r secret\n  "
-                + each + "printf \"security.protocol=SASL_PLAINTEXT\\nsasl.mechanism=" + login + "\\nsasl.jaas.config="
-                + entry + " |\n      "
-                + describe.replace(" --describe", " --command-config /dev/stdin --describe")
-                + "\n  done'";
+        return command.text();
     }
 
-    /** Before Kafka 2.2, this tool knew ZooKeeper only. */
+    /** Before Kafka 2.2, {@code kafka-topics} could connect only to ZooKeeper. */
     private static String servers(Installation installation, KafkaSet brokers) {
         if (brokers.version().orElseThrow().isBefore(2, 2)) {
             return "--zookeeper " + brokers.setting("zookeeper.connect").orElseThrow();
