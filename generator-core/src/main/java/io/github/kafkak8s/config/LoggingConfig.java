@@ -14,7 +14,7 @@ import java.util.SortedMap;
  * emptyDir here. Kafka 3.9 uses Log4j 1, Kafka 4 Log4j 2.
  */
 public final class LoggingConfig {
-    /** From which Kafka's scripts take {@link #option}. */
+    /** The environment variable from which Kafka's scripts read {@link #option}. */
     public static final String VARIABLE = "KAFKA_LOG4J_OPTS";
 
     /** The file of ZooKeeper servers that write JSON. */

@@ -36,7 +36,7 @@ public final class HelmTest {
 
     private HelmTest() {}
 
-    /** The pod. Where pods log in to each other, it connects as the cluster itself does. */
+    /** Builds the pod. If the cluster's pods log in to each other, this pod logs in as the cluster itself. */
     public static Pod of(KafkaCluster cluster) {
         Layout layout = Layout.of(cluster);
         PodSet brokers = layout.brokers();
@@ -73,7 +73,7 @@ public final class HelmTest {
                 .build();
     }
 
-    /** The option with which a console tool logs in, with a blank before it; empty where nobody logs in. */
+    /** The option with which a console tool logs in, with a blank before it. Empty if no login is required. */
     static String login(Layout layout, String tool) {
         String option = AdminConfig.option(layout.replication().get(0));
         return BEFORE_KIP_1147.contains(layout.cluster().version().line())

@@ -10,11 +10,11 @@ import io.github.kafkak8s.model.listener.SecurityProtocol;
 import io.github.kafkak8s.text.TextFile;
 
 /**
- * {@code admin.properties}: Kafka's tools connect with it as the cluster itself does, so they may do everything. Only pods that mount
- * the cluster's Secret can use it.
+ * Renders {@code admin.properties}, with which Kafka's tools log in as the cluster itself and have all permissions. Only pods that mount
+ * the cluster's Secret can use the file.
  */
 public final class AdminConfig {
-    /** The file among those of the ConfigMap. */
+    /** The name of the file in the ConfigMap. */
     public static final String FILE = "admin.properties";
 
     /** The option of Kafka's tools that names the file, with a blank before it. */
@@ -48,12 +48,12 @@ public final class AdminConfig {
                 : layout.control().get(0);
     }
 
-    /** The option of Kafka's tools where one must log in; else empty. */
+    /** {@link #OPTION} if the endpoint requires a login, and otherwise an empty text. */
     public static String option(Endpoint endpoint) {
         return endpoint.protocol() == SecurityProtocol.PLAINTEXT ? "" : OPTION;
     }
 
-    /** How Kafka's tools reach a broker from inside its pod. */
+    /** The options with which Kafka's tools connect to a broker from inside its pod. */
     public static String server(Layout layout) {
         Endpoint endpoint = layout.replication().get(0);
         return "--bootstrap-server localhost:" + endpoint.port().number() + option(endpoint);

@@ -19,8 +19,8 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 
 /**
- * How pods log in to those of the installation that they replace, and how clients go on as before. Passwords are in environment variables
- * only: Kafka puts them into its settings itself.
+ * The logins with which new pods connect to the pods of the old installation, and with which existing clients still connect. Passwords are
+ * only in environment variables, and Kafka inserts them into its settings.
  */
 public final class InheritedLogins {
     /** The prefix of the environment variables with passwords. */

@@ -10,12 +10,12 @@ import io.github.kafkak8s.scripts.SyncScripts;
 import io.github.kafkak8s.text.TextFile;
 
 /**
- * Probes that no log recovery fails: Kafka opens its ports only after it (KAFKA-14658). Kafka has no liveness probe: the
- * container ends with its process, so that Kubernetes sees it by itself, and a slow one is not to be killed.
+ * Adds probes that tolerate a log recovery, during which Kafka's ports are closed (KAFKA-14658). Kafka has no liveness probe, because
+ * the container ends with Kafka's process, and a slow broker must not be killed.
  */
 public final class HealthProbes {
     private static final int PERIOD = 10;
-    /** A start is awaited by those who restart many pods one after another. */
+    /** This period is short, because a rolling update waits for the start of each pod. */
     private static final int START_PERIOD = 5;
 
     private HealthProbes() {}
@@ -29,8 +29,7 @@ public final class HealthProbes {
                     new ProbeBuilder().withNewTcpSocket().withNewPort(port).endTcpSocket();
             container
                     .withStartupProbe(probe(connect, START_PERIOD, 5, starts))
-                    // Once in sync a probe only looks for a file. Until then it starts a JVM, on a busy node maybe
-                    // slowly.
+                    // Until the pod is in sync, the probe starts a JVM, which can be slow on a busy node.
                     .withReadinessProbe(probe(command(SyncScripts.command(SyncScripts.READY)), PERIOD, 60, 3));
         } else {
             container
