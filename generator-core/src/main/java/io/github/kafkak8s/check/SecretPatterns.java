@@ -12,15 +12,16 @@ public final class SecretPatterns {
     private static final String WORDS = Masking.WORDS;
 
     /**
-     * The name of a secret. One that goes on, such as {@code password.file} or {@code TOKEN_PATH}, says only where it is. JSON
-     * schemas know no flag for upper and lower case.
+     * Matches a name that ends in a word for a secret. A longer name, such as {@code password.file} or {@code TOKEN_PATH}, only locates the
+     * secret. The pattern spells out both cases, because JSON Schema has no flag to ignore case.
      */
     public static final String NAME = anyCase(WORDS) + "$";
 
     /**
-     * A text that gives such a name a value, as a property, in YAML or JSON, or as an option of a command; or has a password
-     * in an address, a private key, a login of HTTP, or a token as AWS, GitHub and OAuth make them. A reference with a {@code $}
-     * is no value, nor is what agents fill in: <code>{{ .Data.password }}</code> or {@code %%env_PASSWORD%%}.
+     * Matches a text that assigns a value to a secret's name: as a property, in YAML or JSON, or as a command-line option. It also matches
+     * a password in a URL, a private key, an HTTP Authorization header, and AWS, GitHub and OAuth tokens. A reference with a {@code $} does
+     * not count as a value, nor does a placeholder that an agent fills in, such as <code>{{ .Data.password }}</code> or {@code
+     * %%env_PASSWORD%%}.
      */
     public static final String TEXT =
             "(?i)" + WORDS + "( *= *|[\"']? *: +|[\"'] *: *)[\"']?([^$\"' ;,&*/{%]|[{][^{]|%[^%])"
@@ -29,7 +30,9 @@ public final class SecretPatterns {
                     + "|authorization[\"']? *[:=] *[\"']?(basic|bearer) +[a-z0-9]"
                     + "|\\b(AKIA[0-9A-Z]{16}|gh[opsu]_[0-9a-z]{36}|eyJ[0-9a-z_-]{8,}[.]eyJ[0-9a-z_-]{8,})";
 
-    /** What a variable may have all the same: nothing, a switch, a reference to another variable, or a file. */
+    /**
+     * Matches the values allowed in a variable with a secret's name: an empty value, a flag, a reference to another variable, or a path.
+     */
     public static final String HARMLESS =
             "^(" + anyCase("true|false|yes|no|on|off") + "|[01]|\\$\\([A-Za-z_][A-Za-z0-9_]*\\)"
                     + "|/(app|config|credentials|data|etc|home|mnt|opt|run|secrets?|srv|tmp|usr|var|vault)(/[A-Za-z0-9_.@-]+)+)?$";
@@ -45,12 +48,12 @@ public final class SecretPatterns {
         return IN_NAME.matcher(name).find();
     }
 
-    /** Whether a value has a secret in it, as {@code -Djavax.net.ssl.trustStorePassword=x} does. */
+    /** Whether a text contains a secret, as {@code -Djavax.net.ssl.trustStorePassword=x} does. */
     public static boolean isIn(String text) {
         return IN_TEXT.matcher(text).find();
     }
 
-    /** Whether a variable has a secret. */
+    /** Whether an environment variable contains a secret. */
     public static boolean isVariable(String name, String value) {
         return isIn(value)
                 || (isName(name) && !IS_HARMLESS.matcher(value.strip()).find());

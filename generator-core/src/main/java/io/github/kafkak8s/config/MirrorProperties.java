@@ -16,7 +16,7 @@ import java.util.Map;
  * config topic.
  */
 public final class MirrorProperties {
-    /** The variable in which {@code mirror.sh} has the password, as it stands between the quotes of a JAAS line. */
+    /** The variable in which {@code mirror.sh} stores the password, escaped for use between the quotes of a JAAS entry. */
     public static final String QUOTED_PASSWORD = "OLD_QUOTED";
 
     /** The mount path of the Secrets for the old cluster. Each Secret is in a folder with the name of its volume. */
@@ -28,7 +28,7 @@ public final class MirrorProperties {
 
     private static final String PROVIDERS = "config.providers";
 
-    /** What the switch of clients and the comparison depend on. */
+    /** The fixed settings, on which the switch of clients and the comparison depend. */
     private static final String FIXED = """
             old->new.enabled=true
             replication.policy.class=org.apache.kafka.connect.mirror.IdentityReplicationPolicy
@@ -85,7 +85,10 @@ public final class MirrorProperties {
             new.scheduled.rebalance.max.delay.ms=0
             """;
 
-    /** Kafka's own list, and settings with which the new cluster would refuse the topic or its older records. */
+    /**
+     * The topic settings that are not copied: Kafka's own list, and settings with which the new cluster would reject a topic or its older
+     * records.
+     */
     private static final String NOT_COPIED = String.join(
             ",",
             ".*throttled.replicas",
@@ -171,8 +174,9 @@ public final class MirrorProperties {
     }
 
     /**
-     * The same for any number of brokers, so that scaling does not restart MirrorMaker. Certificates name the pods, but not their Service.
-     * Of two pods, one has an address during a rolling restart, and Kafka's clients skip a name that does not exist.
+     * The bootstrap address of the new cluster. It is the same for any number of brokers, so that scaling does not restart MirrorMaker.
+     * With TLS it names two pods, because certificates name the pods but not their Service. One of the two pods has an address during a
+     * rolling restart, and Kafka's clients skip a name that does not resolve.
      */
     private static String brokers(Layout layout) {
         PodSet brokers = layout.brokers();
@@ -183,7 +187,7 @@ public final class MirrorProperties {
                 : address.substring(1);
     }
 
-    /** In the order of the text. */
+    /** Parses properties, and keeps their order. */
     private static Map<String, String> parse(String text) {
         Map<String, String> settings = new LinkedHashMap<>();
         text.lines()

@@ -24,7 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 
-/** A Deployment for each companion that is not beside brokers, with what belongs to it. */
+/** A Deployment and its related objects for each companion that does not run in the brokers' pods. */
 public final class CompanionObjects {
     private final Layout layout;
     private final Companion<?> companion;
@@ -50,7 +50,7 @@ public final class CompanionObjects {
         if (!files.isEmpty()) {
             objects.add(configMap(files));
         }
-        // Prometheus asks the pods themselves.
+        // Prometheus scrapes the pods directly, so the Service needs no metrics port.
         List<Port> served = ports.stream().filter(port -> !port.isMetrics()).toList();
         if (!served.isEmpty()) {
             objects.add(new ServiceBuilder()
@@ -80,7 +80,7 @@ public final class CompanionObjects {
     private HasMetadata deployment(SortedMap<String, String> files) {
         Deployment deployment = SupportPod.deployment(layout, meta(), companion.name(), pod);
         if (companion instanceof MirrorMaker) {
-            // Two pods would share the tasks, but cannot send each other new settings.
+            // Two MirrorMaker pods would share the tasks, but could not send each other new settings.
             deployment
                     .getSpec()
                     .setStrategy(

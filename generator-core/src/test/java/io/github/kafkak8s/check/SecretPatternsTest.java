@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Names and values as people write them. */
+/** The patterns for secrets, tested with realistic names and values. */
 class SecretPatternsTest {
     @ParameterizedTest
     @ValueSource(

@@ -35,7 +35,7 @@ import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
-/** Asks one of the two clusters. Each failure is a {@link ComparisonException} that names the cluster. */
+/** The client for one of the two clusters. Each failure is a {@link ComparisonException} that names the cluster. */
 final class Cluster implements AutoCloseable {
     private final String name;
     private final Duration patience;
@@ -52,7 +52,7 @@ final class Cluster implements AutoCloseable {
         this.admin = ask(() -> Admin.create(settings));
     }
 
-    /** Without Kafka's own topics. */
+    /** All topics except Kafka's internal topics. */
     SortedMap<String, TopicDescription> topics() {
         Set<String> names = answer(admin.listTopics().names());
         return new TreeMap<>(answer(admin.describeTopics(names).allTopicNames()));
@@ -79,7 +79,7 @@ final class Cluster implements AutoCloseable {
     Map<TopicPartition, Span> spans(Collection<TopicPartition> partitions) {
         Map<TopicPartition, Long> starts = offsets(partitions, OffsetSpec.earliest(), IsolationLevel.READ_UNCOMMITTED);
         Map<TopicPartition, Long> ends = ends(partitions);
-        // Asked last, so that only an open transaction keeps it before the end.
+        // The stable offsets are read last, so that only an open transaction can put them before the end offsets.
         Map<TopicPartition, Long> stable = offsets(partitions, OffsetSpec.latest(), IsolationLevel.READ_COMMITTED);
         Map<TopicPartition, Span> spans = new HashMap<>();
         ends.forEach((partition, end) ->
@@ -108,7 +108,7 @@ final class Cluster implements AutoCloseable {
         return offsets;
     }
 
-    @SuppressWarnings({"deprecation", "removal"}) // Kafka 3.9 does not have the successor.
+    @SuppressWarnings({"deprecation", "removal"}) // Kafka 3.9 does not have the successor of listConsumerGroups.
     SortedSet<String> groups() {
         SortedSet<String> groups = new TreeSet<>();
         answer(admin.listConsumerGroups().all()).forEach(group -> groups.add(group.groupId()));

@@ -70,7 +70,7 @@ public final class Comparison {
     private int await() throws InterruptedException {
         long least = Long.MAX_VALUE;
         long shrunk = System.nanoTime();
-        // Without a reader, this JVM would only take memory from MirrorMaker.
+        // Stop when nobody reads the output, since this JVM would only take memory from MirrorMaker.
         while (!out.checkError()) {
             try {
                 ComparisonReport report = compare();
@@ -98,7 +98,7 @@ public final class Comparison {
         return 1;
     }
 
-    /** With new clients each time, because a client that cannot resolve an address cannot even be created. */
+    /** Compares the clusters with new clients each time, because a client that cannot resolve an address cannot even be created. */
     private ComparisonReport compare() throws InterruptedException {
         ComparisonReport report = new ComparisonReport();
         try (Cluster source = new Cluster(file, "old", patience);
@@ -130,7 +130,7 @@ public final class Comparison {
         return report;
     }
 
-    /** Only what has changed, so that a long wait stays readable. */
+    /** Prints the lines only if they have changed, so that the output of a long wait stays readable. */
     private void print(List<String> lines) {
         if (!lines.equals(printed)) {
             lines.forEach(out::println);

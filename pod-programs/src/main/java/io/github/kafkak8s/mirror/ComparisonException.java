@@ -6,7 +6,7 @@ final class ComparisonException extends RuntimeException {
 
     private final boolean lasts;
 
-    /** @param lasts whether waiting cannot help */
+    /** @param lasts whether the problem is permanent, so that waiting cannot help */
     ComparisonException(String message, boolean lasts) {
         super(message);
         this.lasts = lasts;

@@ -29,7 +29,8 @@ final class ComparisonReport {
     }
 
     /**
-     * Names what a pattern leaves out. No warning, because that can be intended, but a typo in a pattern must show before the switch.
+     * Records a name that a pattern leaves out. That can be intended, so it is no warning, but a typo in a pattern must show before the
+     * switch.
      *
      * @param kind {@code topics} or {@code groups}
      */
@@ -46,7 +47,7 @@ final class ComparisonReport {
         note("The group " + group + " would read " + count(records, "record") + " again.");
     }
 
-    /** The sum for all groups. */
+    /** The number of records that all groups together would read again. */
     long readAgain() {
         return readAgain;
     }

@@ -12,7 +12,10 @@ import org.apache.kafka.common.TopicPartition;
  * compares how many records a group has still to read on each side.
  */
 final class GroupComparison {
-    /** The largest lag, in offsets, that is counted record by record only for a more exact number. */
+    /**
+     * Up to this lag, in offsets, unread records are always counted one by one. A larger lag is counted only if the group might skip
+     * records.
+     */
     private static final long COUNTED = 100_000;
 
     private final Cluster source;
@@ -71,7 +74,7 @@ final class GroupComparison {
             Span old = records.old().get(partition);
             Span copy = records.copies().get(partition);
             if (!now.containsKey(partition)) {
-                // An offset before the start is as good as none, and an empty copy has no record to skip or to read
+                // An offset before the start counts as no offset, and an empty copy has no record to skip or to read
                 // again.
                 if (offset >= old.start() && records.copied().containsKey(partition) && copy.start() < copy.end()) {
                     missing.computeIfAbsent(partition.topic(), topic -> new TreeSet<>())
@@ -89,7 +92,7 @@ final class GroupComparison {
                 }
             }
         });
-        // In the notation of kafka-consumer-groups --topic.
+        // Partitions are listed in the notation of kafka-consumer-groups --topic.
         missing.forEach((topic, partitions) -> report.differs(
                 "Groups with offsets missing in the new cluster, which would start over or skip records: %s. If this line stays,"
                         + " let these groups catch up, or reset these partitions to the earliest offset in the new cluster.",

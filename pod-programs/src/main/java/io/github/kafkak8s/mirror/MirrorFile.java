@@ -8,7 +8,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Properties;
 
-/** MirrorMaker's own file, so that the comparison connects and selects as MirrorMaker does. */
+/** MirrorMaker's configuration file. The comparison reads it to connect, and to select topics and groups, as MirrorMaker does. */
 final class MirrorFile {
     private final Properties lines = new Properties();
 

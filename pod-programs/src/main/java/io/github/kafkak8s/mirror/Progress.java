@@ -15,7 +15,7 @@ import java.util.TreeSet;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.TopicPartition;
 
-/** What MirrorMaker has stored about its own work, in its topics in the new cluster. */
+/** The offsets and task states that MirrorMaker has stored in its internal topics in the new cluster. */
 final class Progress {
     static final String OFFSETS = "mm2-offsets.old.internal";
 

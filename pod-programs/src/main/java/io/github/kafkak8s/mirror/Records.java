@@ -16,7 +16,7 @@ import org.apache.kafka.common.TopicPartition;
  * @param copies the partitions in the new cluster
  */
 record Records(Map<TopicPartition, Span> old, Map<TopicPartition, Long> copied, Map<TopicPartition, Span> copies) {
-    /** In this order, each answer is at least as new as the answer that it is compared with. */
+    /** Reads the offsets in this order, so that each answer is at least as new as the answer that it is compared with. */
     static Records of(Cluster source, Cluster target, Progress progress, List<TopicPartition> partitions) {
         Map<TopicPartition, Long> copied = progress.copied();
         return new Records(source.spans(partitions), copied, target.spans(partitions));

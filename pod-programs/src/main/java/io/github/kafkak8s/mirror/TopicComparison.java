@@ -66,14 +66,14 @@ final class TopicComparison {
         }
     }
 
-    /** Remembers which cluster MirrorMaker copies from. */
+    /** Creates the marker topic that records which cluster MirrorMaker copies from. */
     void markSource() {
         if (!copies.containsKey(marker())) {
             target.create(marker());
         }
     }
 
-    /** An empty topic of the new cluster, whose name has the id of the old cluster. */
+    /** The name of the marker, an empty topic in the new cluster. The name contains the id of the old cluster. */
     private String marker() {
         return MARKER + source.id().replaceAll("[^A-Za-z0-9_-]", "-") + ".old.internal";
     }
@@ -159,7 +159,10 @@ final class TopicComparison {
         return partitions(topic).subList(0, Math.min(before, now));
     }
 
-    /** MirrorMaker does not copy what a topic inherits from the {@code server.properties} of the old brokers. */
+    /**
+     * Warns about settings that differ. MirrorMaker does not copy settings that a topic inherits from the old brokers' {@code
+     * server.properties}.
+     */
     private void settings(Set<String> topics, ComparisonReport report) {
         Map<String, Config> before = source.settings(topics);
         Map<String, Config> now = target.settings(topics);

@@ -8,12 +8,12 @@ import org.apache.kafka.common.resource.ResourceType;
 
 /** Commands that users may copy into a shell. */
 final class AclCommand {
-    /** How people run a tool of Kafka, with {@code %s} for its name. */
+    /** The command that runs a Kafka tool, with {@code %s} for the tool's name. */
     static final String TOOL = System.getenv().getOrDefault("TOOL", "kafka-%s.sh");
 
     private AclCommand() {}
 
-    /** Removes one ACL. */
+    /** The command that removes one ACL. */
     static String remove(AclBinding acl) {
         String kind = acl.entry().permissionType() == AclPermissionType.DENY ? "deny" : "allow";
         ResourceType type = acl.pattern().resourceType();
@@ -32,7 +32,7 @@ final class AclCommand {
                 + (acl.pattern().patternType() == PatternType.PREFIXED ? " --resource-pattern-type prefixed" : "");
     }
 
-    /** As the command has it: DescribeConfigs for DESCRIBE_CONFIGS. */
+    /** Spells an operation as kafka-acls expects: DescribeConfigs for DESCRIBE_CONFIGS. */
     private static String operation(String name) {
         StringBuilder words = new StringBuilder();
         for (String word : name.split("_", -1)) {

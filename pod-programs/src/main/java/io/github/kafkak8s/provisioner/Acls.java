@@ -18,7 +18,7 @@ import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
 
-/** The ACLs of users. A harmless one marks those whom this program manages, also if it was stopped meanwhile. */
+/** The ACLs of users. A harmless marker ACL identifies the users that this program manages, even after an interrupted run. */
 final class Acls {
     private static final String USER = "User:";
     private static final ResourcePattern MARKER =
@@ -32,7 +32,7 @@ final class Acls {
     private final Report report;
     private final Map<String, Set<AclBinding>> found = new TreeMap<>();
 
-    /** Reads them. */
+    /** Reads the existing ACLs from Kafka. */
     Acls(Admin admin, Report report) {
         this.admin = admin;
         this.report = report;
@@ -53,7 +53,7 @@ final class Acls {
         return users;
     }
 
-    /** The least that the clients of an application need, with the newest protocols, too. */
+    /** The minimal ACLs that an application's clients need, including clients that use the newest protocols. */
     static Set<AclBinding> described(Description application) {
         Set<AclBinding> acls = new HashSet<>();
         add(acls, application, "consumes", ResourceType.TOPIC, AclOperation.READ, AclOperation.DESCRIBE);
@@ -79,7 +79,7 @@ final class Acls {
     private static void add(
             Set<AclBinding> acls, Description application, String key, ResourceType type, AclOperation... operations) {
         for (String item : application.list(key)) {
-            // Kafka takes a literal * for all.
+            // Kafka treats a literal * as a match for all names.
             boolean prefix = item.endsWith("*") && item.length() > 1;
             ResourcePattern pattern = prefix
                     ? new ResourcePattern(type, item.substring(0, item.length() - 1), PatternType.PREFIXED)
@@ -99,9 +99,9 @@ final class Acls {
     }
 
     /**
-     * Gives users what is described, and takes the rest from those whom this program manages.
+     * Creates the described ACLs, and deletes all other ACLs of the users that this program manages.
      *
-     * @param unsettled users that may not get the marker yet
+     * @param unsettled users that must not get the marker yet
      */
     void provision(Map<String, Set<AclBinding>> described, Set<String> unsettled) {
         Set<String> managed = managed();
@@ -132,7 +132,7 @@ final class Acls {
         delete(surplus);
     }
 
-    /** Takes all from a user; the marker last, so that a next run goes on. */
+    /** Deletes all ACLs of a user. The marker is deleted last, so that the next run can finish an interrupted removal. */
     void remove(String user) {
         Set<AclBinding> others = new HashSet<>(found.get(user));
         others.remove(marker(user));
@@ -178,7 +178,7 @@ final class Acls {
         return "user " + acl.entry().principal().substring(USER.length());
     }
 
-    /** Who may read or write may also describe, which needs no line of its own. */
+    /** Reports changed ACLs. READ and WRITE imply DESCRIBE, so DESCRIBE gets no line of its own next to them. */
     private void say(Set<AclBinding> acls, String may, String marked) {
         Set<String> lines = new TreeSet<>();
         for (AclBinding acl : acls) {

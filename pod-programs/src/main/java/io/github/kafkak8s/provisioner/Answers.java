@@ -9,14 +9,14 @@ import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.errors.ApiException;
 
-/** Requests that Kafka accepts, and its answers. */
+/** Helpers for the Admin API: waits for answers, explains errors, and splits requests into sizes that Kafka accepts. */
 public final class Answers {
-    /** KRaft refuses requests that make more than 10000 records. */
+    /** The metadata records per request. KRaft rejects a request that creates more than 10000 records. */
     private static final int RECORDS = 5_000;
 
     private Answers() {}
 
-    /** Waits, and throws what Kafka answers. */
+    /** Waits for the result, and throws Kafka's exception if the request fails. */
     public static <T> T get(KafkaFuture<T> future) {
         try {
             return future.get();
@@ -28,7 +28,9 @@ public final class Answers {
         }
     }
 
-    /** What Kafka says, to go on with. Other causes are left out, since they may have a part of a password. */
+    /**
+     * Kafka's error message without its final period. Causes that are not Kafka's are left out, since they may quote part of a password.
+     */
     public static String sentence(KafkaException thrown) {
         KafkaException told = thrown;
         while (!(told instanceof ApiException) && told.getCause() instanceof KafkaException cause) {
@@ -39,9 +41,9 @@ public final class Answers {
     }
 
     /**
-     * Parts of a request.
+     * Splits items into chunks that each fit into one request.
      *
-     * @param records how many KRaft makes of an item
+     * @param records how many metadata records KRaft creates for an item
      */
     public static <T> List<List<T>> chunks(Collection<T> items, ToIntFunction<T> records) {
         List<List<T>> chunks = new ArrayList<>();

@@ -22,7 +22,7 @@ import org.apache.kafka.common.errors.SecurityDisabledException;
 
 /** Applications: their users, ACLs, quotas, passwords, and the Secrets for their clients. */
 final class Applications {
-    /** The key that names the cluster in Secrets of other namespaces: labels do not tell clusters of one name apart. */
+    /** The key that names the cluster in Secrets of other namespaces. Labels cannot distinguish two clusters with the same name. */
     private static final String CLUSTER = "cluster";
 
     private static final int THREADS = 8;
@@ -41,7 +41,7 @@ final class Applications {
 
     private final Map<String, String> newPasswords = new ConcurrentHashMap<>();
 
-    /** Reads what Kafka has. */
+    /** Reads the existing ACLs, SCRAM credentials and quotas from Kafka. */
     Applications(Admin admin, Secrets secrets, Report report) {
         this.secrets = secrets;
         this.report = report;
@@ -51,7 +51,7 @@ final class Applications {
         this.quotas = new Quotas(admin, report);
     }
 
-    /** Null if the brokers have no authorizer. */
+    /** Reads the ACLs, or returns null if the brokers have no authorizer. */
     private static Acls acls(Admin admin, Report report) {
         try {
             return new Acls(admin, report);
@@ -110,16 +110,16 @@ final class Applications {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (RuntimeException e) {
-            // Its message may have a part of a password.
+            // The exception's message may quote part of a password.
             report.problem("application " + application.name() + ": fails with "
                     + e.getClass().getSimpleName());
         }
     }
 
-    /** Only what a Secret holds may get into Kafka: else nobody would know it if this program stops meanwhile. */
+    /** Fills an application's Secret. A password is stored there before Kafka gets it, or an interrupted run would lose the password. */
     private void fill(Description application) throws IOException, InterruptedException {
         String path = application.get("authority");
-        // A public CA leaves none, and clients trust it without being told.
+        // With a public CA there is no CA file, and clients trust that CA by default.
         String authority = path == null || !Files.exists(Path.of(path)) ? null : Files.readString(Path.of(path));
         Secrets own = secrets.in(application.get("namespace"));
         String cluster = secrets.home() + "/" + application.get("cluster");
@@ -163,7 +163,7 @@ final class Applications {
         }
     }
 
-    /** Somebody else made such a user, and clients run with his password. */
+    /** Refuses to change the password of a user that somebody else created, because running clients use that password. */
     private void refuseStrangers(String user, String difference) {
         if (passwords.has(user) && !managed.contains(user)) {
             throw new ProvisioningException("Kafka has a password for user " + user + " but " + difference

@@ -10,7 +10,7 @@ import java.util.Properties;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** What clients of an application read: client.properties, which needs no other file, and its parts. */
+/** The files for an application's clients: a self-contained client.properties, and some of its values as separate files. */
 final class ClientFiles {
     static final String PASSWORD = "password";
     static final String CLIENT_ID = "client-id";
@@ -25,7 +25,7 @@ final class ClientFiles {
 
     private ClientFiles() {}
 
-    /** The settings of its clients. */
+    /** The settings of an application's clients. */
     static Map<String, String> settings(Description application, String authority, String password) {
         Map<String, String> settings = new TreeMap<>();
         if (authority != null) {
@@ -45,7 +45,7 @@ final class ClientFiles {
 
     /** The JAAS entry of an OAuth client. Kafka reads the TLS settings for the token endpoint from there, too. */
     static String withTokens(Description application, Secret client) {
-        // Files often end in a line break, which is no part of the credentials.
+        // Files often end in a line break, which is not part of the credentials.
         String entry = "org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginModule required clientId="
                 + quote(client.get(CLIENT_ID).strip()) + " clientSecret="
                 + quote(client.get(CLIENT_SECRET).strip());
@@ -58,7 +58,7 @@ final class ClientFiles {
         return entry + ";";
     }
 
-    /** The keys of its Secret. */
+    /** The keys and values of an application's Secret. */
     static Map<String, String> keys(
             Description application, Map<String, String> settings, String authority, String password) {
         Map<String, String> keys = new TreeMap<>();
@@ -80,7 +80,7 @@ final class ClientFiles {
         return keys;
     }
 
-    /** As Java's own Properties escape it, without their date. */
+    /** Formats settings with the escaping of {@link Properties}, sorted and without the date comment. */
     private static String text(Map<String, String> settings) {
         Properties properties = new Properties();
         properties.putAll(settings);
@@ -97,7 +97,7 @@ final class ClientFiles {
                 .collect(Collectors.joining("\n", "", "\n"));
     }
 
-    /** For JAAS, which reads such texts as Java does. */
+    /** Quotes a value for JAAS, which parses escapes as Java does. */
     private static String quote(String text) {
         return "\""
                 + text.replace("\\", "\\\\")

@@ -12,17 +12,17 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.TreeMap;
 
-/** A topic or an application as described: a file of a ConfigMap, by its name. */
+/** The description of a topic or an application: the name and the properties of one file in a ConfigMap. */
 public record Description(String name, Map<String, String> lines) {
 
-    /** All in a folder, which may be missing. */
+    /** Reads all descriptions in a folder. A missing folder has no descriptions. */
     public static List<Description> in(Path folder) {
         List<Description> all = new ArrayList<>();
         String[] names = folder.toFile().list();
         if (names != null) {
             Arrays.sort(names);
             for (String name : names) {
-                // The others belong to the kubelet.
+                // Names that start with ".." belong to the kubelet.
                 if (!name.startsWith("..")) {
                     all.add(new Description(name, read(folder.resolve(name))));
                 }
@@ -45,7 +45,7 @@ public record Description(String name, Map<String, String> lines) {
         return lines;
     }
 
-    /** Null if it is not described. */
+    /** The value of a key, or null if the key is missing. */
     public String get(String key) {
         return lines.get(key);
     }
@@ -54,7 +54,7 @@ public record Description(String name, Map<String, String> lines) {
         return Boolean.parseBoolean(lines.get(key));
     }
 
-    /** Null if it is not described. */
+    /** The value of a key as a number, or null if the key is missing. */
     public Integer number(String key) {
         String value = lines.get(key);
         return value == null ? null : Integer.valueOf(value.strip());
@@ -70,7 +70,7 @@ public record Description(String name, Map<String, String> lines) {
         return items;
     }
 
-    /** The lines whose keys start so, without that. */
+    /** The entries whose keys start with the prefix, with the prefix removed. */
     Map<String, String> below(String prefix) {
         Map<String, String> found = new TreeMap<>();
         for (String key : lines.keySet()) {

@@ -31,7 +31,11 @@ final class Features {
         this.patience = TimeUnit.SECONDS.toNanos(15L * patienceSeconds);
     }
 
-    /** @param file missing unless the description finalizes a version */
+    /**
+     * Raises the features, and retries while a node is too old.
+     *
+     * @param file exists only if the description finalizes a version
+     */
     void provision(Path file) throws InterruptedException {
         long end = System.nanoTime() + patience;
         String last = "";
@@ -42,8 +46,8 @@ final class Features {
                 raise(described.list("levels"));
                 return;
             } catch (InvalidUpdateVersionException | RetriableException e) {
-                // The active controller knows what each broker and controller supports, and names the first that is too
-                // old.
+                // The active controller knows the levels that each node supports, and names the first node that is
+                // too old.
                 String reason = Answers.sentence(e);
                 if (report.verifies()) {
                     throw e;

@@ -10,18 +10,18 @@ import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.common.config.ConfigResource;
 
-/** What brokers keep of topics without settings. A missing line must not delete what a setting has kept so far. */
+/** The brokers' default retention for topics. Removing a setting from the description must not delete records that the setting kept. */
 final class KeptRecords {
     private static final String TIME = "retention.ms";
     private static final String SIZE = "retention.bytes";
     private static final String POLICY = "cleanup.policy";
 
-    /** The settings of topics that keep records. */
+    /** The topic settings that decide which records are kept. */
     static final Set<String> KEYS = Set.of(TIME, SIZE, POLICY);
 
     private final Map<String, String> defaults = new HashMap<>();
 
-    /** Asks one broker: all have the same. */
+    /** Reads the defaults from one broker, since all brokers have the same defaults. */
     KeptRecords(Admin admin) {
         String id =
                 Answers.get(admin.describeCluster().nodes()).iterator().next().idString();
@@ -44,7 +44,7 @@ final class KeptRecords {
         return entry == null || entry.value() == null ? standard : entry.value();
     }
 
-    /** The default that keeps less than a setting; null if none does. */
+    /** The brokers' default for a key if that default keeps fewer records than the value, otherwise null. */
     String lessThan(String key, String value) {
         String standard = defaults.get(key);
         if (standard == null) {
@@ -57,7 +57,7 @@ final class KeptRecords {
         return less ? standard : null;
     }
 
-    /** Negative numbers are none. */
+    /** Parses a limit. A negative number means unlimited. */
     private static long limit(String number) {
         long limit = Long.parseLong(number);
         return limit < 0 ? Long.MAX_VALUE : limit;

@@ -15,7 +15,7 @@ import org.apache.kafka.clients.admin.UserScramCredentialDeletion;
 import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
 import org.apache.kafka.common.errors.SaslAuthenticationException;
 
-/** The SCRAM credentials that Kafka has. It never shows them, so only a login tells whether a password fits. */
+/** The SCRAM credentials in Kafka. Kafka never returns a password, so only a login shows whether a password is correct. */
 final class Passwords {
     private static final int ITERATIONS = 8192;
     private static final String LOGIN_MILLIS = "20000";
@@ -24,7 +24,7 @@ final class Passwords {
     private final Report report;
     private final Map<String, Set<ScramMechanism>> found = new HashMap<>();
 
-    /** Reads who has some. */
+    /** Reads which users have credentials, and for which mechanisms. */
     Passwords(Admin admin, Report report) {
         this.admin = admin;
         this.report = report;

@@ -16,7 +16,7 @@ import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.AuthenticationException;
 import org.apache.kafka.common.errors.AuthorizationException;
 
-/** Makes topics, users and Secrets of a running Kafka equal to their description, or says how they differ. */
+/** Brings the topics, users and Secrets of a running Kafka in line with their description, or reports the differences. */
 public final class Provisioner {
     private static final String FOLDER = "/etc/kafka-provisioning/";
 
@@ -36,10 +36,10 @@ public final class Provisioner {
     }
 
     /**
-     * Returns the exit code.
+     * Runs a command, and returns the exit code.
      *
-     * @param api where Kubernetes serves its API
-     * @param account the folder with the token for it
+     * @param api the address of the Kubernetes API
+     * @param account the folder with the token of the ServiceAccount
      */
     public static int run(String command, Map<String, String> environment, URI api, Path account, PrintStream out)
             throws InterruptedException {
@@ -60,7 +60,7 @@ public final class Provisioner {
         if (environment.containsKey("ADMIN_CONFIG")) {
             settings.putAll(Description.read(Path.of(environment.get("ADMIN_CONFIG"))));
         }
-        // All brokers, so that it is known how many there must be.
+        // BOOTSTRAP_SERVERS lists all brokers, so it also tells how many brokers to wait for.
         settings.put("bootstrap.servers", environment.get("BOOTSTRAP_SERVERS"));
         return settings;
     }

@@ -1,6 +1,6 @@
 package io.github.kafkak8s.provisioner;
 
-/** A sentence for the user, who can solve it. */
+/** A problem that the user can solve. The message is a sentence for the user. */
 public final class ProvisioningException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

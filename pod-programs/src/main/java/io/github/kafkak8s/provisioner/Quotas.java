@@ -23,7 +23,7 @@ final class Quotas {
     private final Report report;
     private final Map<ClientQuotaEntity, Map<String, Double>> found;
 
-    /** Reads them. */
+    /** Reads the existing quotas from Kafka. */
     Quotas(Admin admin, Report report) {
         this.admin = admin;
         this.report = report;
@@ -53,7 +53,7 @@ final class Quotas {
         described.forEach((name, limits) -> provision(type, name, limits));
     }
 
-    /** The marker comes first and goes last, so that a run after an interruption still knows the limit. */
+    /** Sets a marker before its limit and removes it after the limit, so that the run after an interruption still recognizes the limit. */
     private void provision(String type, String name, Map<String, String> limits) {
         ClientQuotaEntity entity = new ClientQuotaEntity(Map.of(type, name));
         ClientQuotaEntity marker = new ClientQuotaEntity(Map.of(type, MARKER + name));

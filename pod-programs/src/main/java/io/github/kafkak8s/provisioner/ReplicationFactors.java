@@ -46,7 +46,7 @@ final class ReplicationFactors {
         return growing;
     }
 
-    /** The lowest factor of each topic's partitions that differs from the described one. */
+    /** The topics with partitions that differ from the described replication factor, each with the lowest differing factor. */
     private static Map<String, Integer> others(
             Admin admin, Map<String, Description> topics, Map<String, TopicDescription> found, boolean hasMover) {
         Map<TopicPartition, Integer> sizes = new HashMap<>();

@@ -7,7 +7,7 @@ import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.errors.AuthorizationException;
 
-/** What was changed, and what the user has to solve. */
+/** Collects and prints the changes of a run, and the problems that the user has to solve. */
 public final class Report {
     private final PrintStream out;
     private final boolean verify;
@@ -19,7 +19,7 @@ public final class Report {
         this.verify = verify;
     }
 
-    /** Whether nothing may be changed. */
+    /** Whether this run only reports differences, and must change nothing. */
     boolean verifies() {
         return verify;
     }
@@ -37,13 +37,13 @@ public final class Report {
         problems.add(sentence);
     }
 
-    /** Whether Kafka did what it was asked for; a refusal is a problem of the subject. */
+    /** Whether a request succeeded. A failure is recorded as a problem of the subject. */
     public boolean succeeded(String subject, KafkaFuture<?> answer) {
         try {
             Answers.get(answer);
             return true;
         } catch (AuthorizationException e) {
-            // It would be the same for all others.
+            // All other requests would fail in the same way.
             throw e;
         } catch (KafkaException e) {
             problem(subject + ": " + Answers.sentence(e));
@@ -52,9 +52,9 @@ public final class Report {
     }
 
     /**
-     * Says how it ends; returns the exit code.
+     * Prints the problems and the summary, and returns the exit code.
      *
-     * @param done what is as described
+     * @param done the things that now match the description, such as "replicas"
      */
     synchronized int end(String done) {
         problems.forEach(problem -> say("problem: " + problem));

@@ -10,11 +10,11 @@ import org.apache.kafka.common.errors.AuthenticationException;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 
-/** The brokers, which may start at the same time as this program. */
+/** Waits for the brokers, which may start at the same time as this program. */
 final class StartingBrokers {
     private static final int REQUEST_MILLIS = 10_000;
     private static final long PAUSE_MILLIS = 1_000;
-    /** How much longer to wait if topics cannot be created without more of them. */
+    /** The factor by which the wait is extended while fewer brokers are registered than are needed. */
     private static final int MORE_PATIENCE = 5;
 
     private final Map<String, Object> settings;
@@ -26,11 +26,11 @@ final class StartingBrokers {
     }
 
     /**
-     * Waits until they are registered.
+     * Waits until the brokers are registered.
      *
-     * @param described how many there should be
-     * @param needed how many will do after a while
-     * @param why they are needed, before their number
+     * @param described the number of brokers in the description
+     * @param needed the number of brokers that is enough once {@code patienceSeconds} have passed
+     * @param why the reason for that number, as the words that precede it in the error message
      */
     void await(int described, int needed, String why, int patienceSeconds) throws InterruptedException {
         long start = System.nanoTime();
@@ -69,7 +69,8 @@ final class StartingBrokers {
         return thrown instanceof AuthenticationException
                 || thrown instanceof AuthorizationException
                 || thrown instanceof UnsupportedVersionException
-                // What is wrong in the configuration; for Kafka, so are names that do not resolve yet.
+                // Other exceptions are configuration errors. Kafka also reports names that do not resolve yet as
+                // such an error, but they may resolve later.
                 || !(thrown instanceof ApiException
                         || String.valueOf(thrown.getCause()).contains("No resolvable"));
     }

@@ -19,8 +19,8 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
 /**
- * Writes or reads numbered records and never stops, so that it shows what clients notice while brokers come and go. Each partition has
- * numbers of its own: all brokers are used, and what is missing or comes twice is known at once.
+ * Writes or reads numbered records without end, to show how clients are affected while brokers stop and start. Each partition has its own
+ * sequence of numbers, so all brokers are used, and a missing or duplicate record is detected at once.
  */
 public final class TestClient {
     private static final Path SETTINGS = Path.of("/etc/kafka-credentials/client.properties");
@@ -32,7 +32,11 @@ public final class TestClient {
     private final PrintStream out;
     private final Duration report;
 
-    /** @param report after which time it says what has happened */
+    /**
+     * Creates a client for one topic.
+     *
+     * @param report the interval between two reports
+     */
     public TestClient(Properties settings, String topic, PrintStream out, Duration report) {
         this.settings = settings;
         this.topic = topic;
@@ -42,7 +46,7 @@ public final class TestClient {
 
     /** Called with {@code producer TOPIC} or {@code consumer TOPIC GROUP}. */
     public static void main(String[] arguments) throws IOException, InterruptedException {
-        // The Job may still be at work, and the kubelet brings what it writes within a minute or two.
+        // The Job may still be filling the Secret. The kubelet then needs a minute or two to update the files.
         while (!Files.exists(SETTINGS)) {
             Thread.sleep(1000);
         }
@@ -61,11 +65,11 @@ public final class TestClient {
         }
     }
 
-    /** Writes, and reports so many times. */
-    @SuppressWarnings("FutureReturnValueIgnored") // the callback has the result
+    /** Writes records until the given number of reports is printed. */
+    @SuppressWarnings("FutureReturnValueIgnored") // the callback handles the result
     public void produce(long reports) throws InterruptedException {
         settings.put("acks", "all");
-        // Of several producers, each has numbers of its own.
+        // The prefix gives each producer its own sequence of numbers.
         String run = Long.toString(System.currentTimeMillis(), Character.MAX_RADIX);
         Map<Integer, Long> numbers = new HashMap<>();
         AtomicLong written = new AtomicLong();
@@ -96,7 +100,7 @@ public final class TestClient {
         }
     }
 
-    /** Reads, and reports so many times. */
+    /** Reads records until the given number of reports is printed. */
     public void consume(String group, long reports) {
         settings.put("group.id", group);
         settings.put("auto.offset.reset", "earliest");
@@ -118,7 +122,7 @@ public final class TestClient {
                         read++;
                         String[] words = record.value().split(" ", -1);
                         long number = Long.parseLong(words[1]);
-                        // What is before the first one may be read already, or deleted.
+                        // Records before the first received record may have been consumed already, or deleted.
                         long expected = last.getOrDefault(record.partition() + words[0], number - 1) + 1;
                         missing += Math.max(0, number - expected);
                         twice += number < expected ? 1 : 0;

@@ -18,9 +18,9 @@ import org.apache.kafka.common.config.ConfigResource;
 /** Settings of topics, which Kafka keeps as text. */
 final class TopicConfigs {
     private static final Set<String> OTHERS = Set.of("partitions", "replication.factor", "deleted");
-    /** Kafka's tools set them while they move partitions. */
+    /** The suffix of the settings that Kafka's tools set while they move partitions. */
     private static final String THROTTLED = ".replication.throttled.replicas";
-    /** So that no answer has more than some megabytes. */
+    /** The weight of a topic in a chunk, chosen so that no response exceeds a few megabytes. */
     private static final int RECORDS_OF_A_TOPIC = 10;
 
     private final Admin admin;
@@ -108,12 +108,12 @@ final class TopicConfigs {
         return changes;
     }
 
-    /** Whether the Job that moves replicas sets it later. */
+    /** Whether a setting is left to the Job that moves replicas, which sets it later. */
     private boolean isHeld(String topic, String key) {
         return key.equals("min.insync.replicas") && growing.contains(topic);
     }
 
-    /** Whether a topic may have the default again. Somebody may have set the other value before the topic was described. */
+    /** Whether a setting can return to its default without deleting records. Somebody may have set it before the topic was described. */
     private boolean isHarmless(String topic, ConfigEntry entry) {
         if (!KeptRecords.KEYS.contains(entry.name())) {
             return true;
@@ -156,7 +156,7 @@ final class TopicConfigs {
         try {
             return new BigDecimal(one).compareTo(new BigDecimal(other)) == 0;
         } catch (NumberFormatException e) {
-            // Kafka says what is wrong.
+            // The value is then sent to Kafka, which reports the error.
             return false;
         }
     }

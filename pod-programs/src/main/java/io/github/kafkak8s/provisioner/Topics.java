@@ -23,16 +23,16 @@ import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
-/** Topics: creates, enlarges and deletes them. */
+/** Creates topics, adds partitions, and deletes topics. */
 final class Topics {
     private static final String PARTITIONS = "partitions";
     private static final String REPLICATION_FACTOR = "replication.factor";
     private static final String DELETED = "deleted";
 
-    /** For chunks only: how many partitions a topic may get from the brokers' default. */
+    /** An estimate of the brokers' default number of partitions, used only to size chunks. */
     private static final int DEFAULT_PARTITIONS = 50;
 
-    /** Brokers with ZooKeeper need minutes for hundreds of topics, and each request waits one. */
+    /** How long to retry. Brokers with ZooKeeper need minutes for hundreds of topics, and each request times out after one minute. */
     private static final long PATIENCE = TimeUnit.MINUTES.toNanos(5);
 
     private static final long PAUSE_MILLIS = 1_000;
@@ -51,7 +51,7 @@ final class Topics {
         end = System.nanoTime() + (report.verifies() ? 0 : PATIENCE);
     }
 
-    /** The replicas that the described topics need; the brokers' default is three, if there are so many. */
+    /** The highest replication factor of the described topics. The brokers' default is three, or the number of brokers if that is lower. */
     static int replicas(Collection<Description> topics, int brokers) {
         int most = 1;
         for (Description topic : topics) {
@@ -61,7 +61,10 @@ final class Topics {
         return most;
     }
 
-    /** Plans again if the topics changed meanwhile: an earlier run may have been stopped, or its deletions go on. */
+    /**
+     * Provisions the topics, and plans again if they change meanwhile. Requests of an interrupted run, such as deletions, may still be in
+     * progress.
+     */
     void provision(List<Description> described) throws InterruptedException {
         provisionOnce(described);
         while (outdated) {
@@ -162,7 +165,7 @@ final class Topics {
         }
     }
 
-    /** Says what Kafka did; without answers, what it would do. */
+    /** Reports the changes that succeeded. If {@code answers} is null, reports the changes that would be made. */
     void report(Collection<String> topics, Map<String, String> lines, Map<String, KafkaFuture<Void>> answers) {
         for (String topic : topics) {
             if (answers == null || succeeded(topic, answers.get(topic))) {
@@ -181,7 +184,10 @@ final class Topics {
         return report.verifies();
     }
 
-    /** Whether Kafka did it; if the topic is not as it was listed, there will be another round. */
+    /**
+     * Whether a request for a topic succeeded. If the topic has changed since it was listed, or the request timed out, another round
+     * follows.
+     */
     boolean succeeded(String topic, KafkaFuture<?> answer) {
         try {
             get(answer);

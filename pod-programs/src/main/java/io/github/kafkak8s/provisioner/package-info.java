@@ -1,2 +1,2 @@
-/** The program that a Job runs in the brokers' image: it makes topics, users and Secrets equal to their description. */
+/** The program that a Job runs in the brokers' image to bring topics, users and Secrets in line with their description. */
 package io.github.kafkak8s.provisioner;

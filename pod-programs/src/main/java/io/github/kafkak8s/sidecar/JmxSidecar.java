@@ -4,7 +4,7 @@ import java.io.File;
 import java.io.IOException;
 import java.util.jar.JarFile;
 
-/** Serves the MBeans of another JVM with the classes of the JMX exporter's agent, which has no such program itself. */
+/** Serves the MBeans of another JVM with the classes of the JMX exporter's agent, which has no standalone program for that. */
 public final class JmxSidecar {
     private JmxSidecar() {}
 
@@ -29,7 +29,7 @@ public final class JmxSidecar {
         Thread.currentThread().join();
     }
 
-    /** Each release of the agent has its classes in packages below another one. */
+    /** Finds a class by the end of its path, because each release of the agent puts its classes under a different parent package. */
     private static Class<?> type(JarFile agent, String file) throws ClassNotFoundException {
         String found = agent.stream()
                 .map(Object::toString)

@@ -11,7 +11,7 @@ import java.util.Set;
 
 /** Checks the names and sizes of broker pools, and that pools agree on settings of the whole cluster. */
 public final class BrokerPoolRules {
-    /** The value of a label has 63 characters, and begins with {@code broker-}. */
+    /** The maximum length of a pool's name. The name follows {@code broker-} in a label value, which has at most 63 characters. */
     private static final int LONGEST = 63 - "broker-".length();
 
     private BrokerPoolRules() {}
@@ -40,7 +40,7 @@ public final class BrokerPoolRules {
         problems.addIf(!names.add(name), "is listed twice. Give each pool a unique name.");
     }
 
-    /** With different values, brokers would treat a topic in different ways. */
+    /** Rejects cluster-wide settings in a pool. With different values, brokers would treat the same topic differently. */
     private static void settings(Problems problems, PodSet pool) {
         for (String key : EffectiveConfig.ofGroup(pool).settings().keySet()) {
             problems.addIf(

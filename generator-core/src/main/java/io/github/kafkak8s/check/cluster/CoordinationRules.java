@@ -10,13 +10,13 @@ import io.github.kafkak8s.model.KafkaCluster;
 import io.github.kafkak8s.model.KafkaVersion;
 import java.util.regex.Pattern;
 
-/** Checks that the Kafka version supports the coordination, the id of the cluster, and what a migration requires. */
+/** Checks that the Kafka version supports the coordination. Also checks the cluster id and the requirements of a migration. */
 public final class CoordinationRules {
     private static final String SERVER = "([A-Za-z0-9]([A-Za-z0-9.-]*[A-Za-z0-9])?|\\[[0-9A-Fa-f:]+]):"
             + "([1-5][0-9]{4}|6([0-4][0-9]{3}|5([0-4][0-9]{2}|5([0-2][0-9]|3[0-5])))|[1-9][0-9]{0,3})";
     private static final Pattern CONNECT =
             Pattern.compile(SERVER + "(," + SERVER + ")*+(/(?!\\.{1,2}(/|$))[A-Za-z0-9._-]+)*+");
-    /** Kafka takes any text, and other installations made some that are no UUID. */
+    /** Kafka accepts any text as a cluster id, and other installations have created ids that are not UUIDs. */
     private static final Pattern CLUSTER_ID = Pattern.compile("[A-Za-z0-9_-]{1,64}");
 
     private CoordinationRules() {}

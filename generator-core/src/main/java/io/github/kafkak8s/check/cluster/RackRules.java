@@ -8,7 +8,7 @@ import io.github.kafkak8s.model.placement.Rack;
 import io.github.kafkak8s.model.placement.Topology;
 
 /**
- * Checks that all brokers have a rack or none, and that pods can read it from Kubernetes.
+ * Checks that either all brokers have a rack or none does, and that pods can read their rack from Kubernetes.
  *
  * @see <a href="https://github.com/kubernetes/enhancements/issues/4742">KEP-4742</a>
  */

@@ -30,7 +30,7 @@ import java.util.regex.Pattern;
 public final class CompanionRules {
     private static final Pattern FILE = Pattern.compile("[A-Za-z0-9_][A-Za-z0-9._-]*");
 
-    /** Names that pods and their files have, or that future pools may have. */
+    /** Matches the names that the cluster's pods and their files use, or that future pools may use. */
     private static final Pattern OF_PODS = Pattern.compile("(broker|controller|zookeeper)(-.*)?");
 
     /** Names of other parts of the cluster. */
@@ -84,7 +84,7 @@ public final class CompanionRules {
                 container(layout, here, companion, companion.isSidecar() ? ports : new ArrayList<>());
             }
             if (companion instanceof MirrorMaker) {
-                // Its files come from the generator, and its own rules have seen what users put into them.
+                // MirrorMaker's files come from the generator, and MirrorRules has checked the user's part of them.
                 continue;
             }
             CompanionPods.files(layout, companion).forEach((name, text) -> {
@@ -103,12 +103,12 @@ public final class CompanionRules {
         }
     }
 
-    /** @param taken ports that the pod of the companion has already */
+    /** @param taken the ports that are already in use in the companion's pod */
     private static void container(Layout layout, Problems problems, Companion<?> companion, List<Port> taken) {
         Additions pod =
                 companion.isSidecar() ? CompanionPods.sidecar(layout, companion) : CompanionPods.pod(layout, companion);
         for (ExtraContainer container : pod.containers()) {
-            // MirrorMaker's own rules name the option with a wrong Secret, instead of a variable.
+            // For a wrong Secret, MirrorRules names the option, which helps more than the name of a variable.
             ContainerRules.container(
                     problems,
                     companion instanceof MirrorMaker
@@ -135,7 +135,7 @@ public final class CompanionRules {
                         + " Run the companion in its own pod.");
     }
 
-    /** The companions of this library have fixed names. */
+    /** Whether a built-in companion is listed twice. Built-in companions have fixed names, so each can be used only once. */
     private static boolean isBuiltInTwice(Layout layout, Companion<?> companion) {
         return companion.getClass().getPackageName().equals(Companion.class.getPackageName())
                 && layout.cluster().companions().stream()

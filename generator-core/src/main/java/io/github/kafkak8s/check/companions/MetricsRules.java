@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 /** Checks the JMX exporter and monitoring. */
 public final class MetricsRules {
     private static final Pattern PATH = Pattern.compile("(/[A-Za-z0-9._+-]+)++(?<=[^/][.]jar)");
-    /** With wildcards, which the shell of an init container expands. */
+    /** Matches the path of a jar with wildcards, which the shell of an init container expands. */
     private static final Pattern PATTERN = Pattern.compile("(/[A-Za-z0-9._+*?-]+)++(?<=[^/][.]jar)");
 
     private MetricsRules() {}

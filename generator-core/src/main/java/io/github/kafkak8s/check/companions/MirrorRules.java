@@ -22,7 +22,7 @@ final class MirrorRules {
             "((?!.*[.][.])[A-Za-z0-9_][A-Za-z0-9._-]*|\\[" + Grammar.IPV6 + "]):(?<port>[1-9][0-9]{0,4})");
 
     private static final Pattern SECRET_KEY = Pattern.compile(Grammar.DATA_KEY);
-    /** What would end a text of a JAAS entry, or refer to a config provider. */
+    /** Matches text that would end a quoted value in a JAAS entry, or refer to a config provider. */
     private static final Pattern NOT_IN_JAAS = Pattern.compile("[\"\\\\\\p{Cc}]|[$][{]");
 
     private static final int LONGEST_REGEX = 100_000;
@@ -73,7 +73,7 @@ final class MirrorRules {
         }
     }
 
-    /** Names that lead to the cluster's Services, or to pods behind them, from the cluster's namespace. */
+    /** Whether a host name resolves, from the cluster's namespace, to one of the cluster's Services or to a pod behind such a Service. */
     private static boolean isOwn(Layout layout, String host) {
         KafkaCluster cluster = layout.cluster();
         String domain = "([.]" + Pattern.quote(cluster.namespace().name()) + "([.]svc([.]"

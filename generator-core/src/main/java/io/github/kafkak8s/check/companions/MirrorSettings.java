@@ -8,8 +8,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * What {@code MirrorMaker.config} may set. Many other keys make MirrorMaker skip or change records in a way that the comparison cannot see,
- * and MirrorMaker ignores a misspelt key.
+ * The keys that {@code MirrorMaker.config} may set. Many other keys make MirrorMaker skip or change records in a way that the comparison
+ * cannot see, and MirrorMaker ignores a misspelt key.
  */
 final class MirrorSettings {
     private enum Values {

@@ -23,7 +23,7 @@ public final class AuthorizerRules {
 
     private AuthorizerRules() {}
 
-    /** The authorizer that keeps its ACLs where the cluster keeps its metadata. */
+    /** The authorizer that stores its ACLs where the cluster stores its metadata. */
     public static String suitable(Layout layout) {
         return layout.isWithZooKeeper() ? TlsConfig.ACLS_IN_ZOOKEEPER : TlsConfig.ACLS_IN_KRAFT;
     }
@@ -33,7 +33,10 @@ public final class AuthorizerRules {
         return layout.isWithZooKeeper() ? TlsConfig.ACLS_IN_KRAFT : TlsConfig.ACLS_IN_ZOOKEEPER;
     }
 
-    /** The users as whom pods log in without certificates. They need all permissions. Those in JAAS entries are unknown. */
+    /**
+     * The principals that the cluster's own pods have without certificates. These principals need all permissions. Users inside JAAS
+     * entries are unknown, and not listed.
+     */
     public static List<String> own(Layout layout) {
         if (layout.inheritedSecret().isEmpty()) {
             return List.of(ANONYMOUS);
@@ -53,7 +56,7 @@ public final class AuthorizerRules {
         return login == Inherited.Login.NONE ? ANONYMOUS : "User:" + name;
     }
 
-    /** Why {@link #own} are the pods, as a part of a sentence. */
+    /** A clause for messages that explains why the pods have the principals of {@link #own}. */
     public static String why(Layout layout) {
         return own(layout).contains(ANONYMOUS)
                 ? "without TLS and authentication, they connect as " + ANONYMOUS
@@ -99,7 +102,7 @@ public final class AuthorizerRules {
                 "turns on ACLs, but acls(false) turns them off. Remove one of the two.");
     }
 
-    /** @param said the first setting about ACLs that these brokers have */
+    /** @param said the first ACL setting that these brokers set themselves */
     private static void users(Layout layout, Problems problems, Map<String, String> settings, String said) {
         List<String> users = Stream.of(settings.getOrDefault(SUPER_USERS, "").split(";", -1))
                 .map(String::strip)

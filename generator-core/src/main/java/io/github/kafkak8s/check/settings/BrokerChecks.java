@@ -7,14 +7,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** What Kafka checks at its start beside its {@code ConfigDef}, all lines together. */
+/**
+ * Constraints on broker settings beyond Kafka's {@code ConfigDef}, mostly checked by Kafka at startup. One table covers all release lines.
+ */
 final class BrokerChecks {
     private static final List<String[]> ROWS = VersionTable.rows("broker-checks.tsv");
 
-    /** Valid values by key, where its ConfigDef allows anything. */
+    /** The valid values by key, for keys whose ConfigDef allows any value or any number from 0. */
     static final Map<String, String> VALID = values("in");
 
-    /** Valid values by key, whatever its ConfigDef allows. */
+    /** The usable values by key, which override the values that the key's ConfigDef allows. */
     static final Map<String, String> WITHIN = values("within");
 
     static final List<KeyComparison> COMPARISONS = ROWS.stream()
@@ -26,7 +28,7 @@ final class BrokerChecks {
                     Optional.of(row[3]).filter(from -> !from.isEmpty()).map(BigDecimal::new)))
             .toList();
 
-    /** Keys by the key that has no effect beside them. */
+    /** For each key that can be overridden, the keys that override it. */
     static final Map<String, List<String>> WINNERS = ROWS.stream()
             .filter(row -> row[1].equals("beats"))
             .collect(Collectors.groupingBy(row -> row[2], Collectors.mapping(row -> row[0], Collectors.toList())));
@@ -37,12 +39,12 @@ final class BrokerChecks {
 
     private BrokerChecks() {}
 
-    /** What a value must match. */
+    /** The regular expression that the value of a key must match, if there is one. */
     static Optional<String> pattern(String key) {
         return Optional.ofNullable(PATTERNS.get(key)).map(row -> row[2]);
     }
 
-    /** What is wrong with a value that its type allows. */
+    /** The complaint about a value that does not match its key's pattern; otherwise empty. */
     static Optional<String> complaint(String key, String value) {
         return Optional.ofNullable(PATTERNS.get(key))
                 .filter(row -> !value.matches(row[2]))

@@ -12,10 +12,10 @@ import java.util.regex.Pattern;
  * One row of a table of broker keys.
  *
  * @param name the key
- * @param type type in Kafka's {@code ConfigDef}
- * @param valid what it accepts, as {@code [0,...,1]}, {@code [1,...] or -1}, {@code [a, b]}, {@code [a, b] or nothing} or
- *     {@code non-empty string}; empty if any value of the type will do
- * @param standard the default of a number; empty if there is none
+ * @param type the type in Kafka's {@code ConfigDef}
+ * @param valid the accepted values, as {@code [0,...,1]}, {@code [1,...] or -1}, {@code [a, b]}, {@code [a, b] or nothing} or {@code
+ *     non-empty string}; empty if any value of the type is accepted
+ * @param standard the default of a numeric key; empty if there is none
  */
 public record BrokerKey(String name, String type, String valid, String standard) {
     private static final Pattern RANGE =
@@ -23,22 +23,22 @@ public record BrokerKey(String name, String type, String valid, String standard)
     private static final String OR_NOTHING = " or nothing";
     private static final String NOT_EMPTY = "non-empty string";
     private static final String CLASS = "[A-Za-z_$][A-Za-z0-9_$]*(\\.[A-Za-z_$][A-Za-z0-9_$]*)*";
-    /** One word, or several with a comma between two. */
+    /** Matches one item, or a comma-separated list without empty items. */
     private static final String WORDS = "[^,]*|[^,]*[^, ][^,]*(,[^,]*[^, ][^,]*)*";
 
     /**
-     * Numbers that a value may be.
+     * The range of numbers that a key accepts.
      *
-     * @param other one more, outside of them
+     * @param other one more accepted number outside the range
      */
     public record Range(BigDecimal least, BigDecimal most, Optional<BigDecimal> other) {}
 
-    /** Whether nobody may read its value. */
+    /** Whether the key's value is a secret. */
     public boolean isSecret() {
         return "PASSWORD".equals(type);
     }
 
-    /** The numbers that it may be; empty for other types, and for fractions without a limit. */
+    /** The range of numbers that the key accepts; empty for other types, and for floating-point keys without a limit. */
     public Optional<Range> range() {
         BigDecimal most = BigDecimal.valueOf(widest());
         Matcher range = RANGE.matcher(valid);
@@ -53,7 +53,7 @@ public record BrokerKey(String name, String type, String valid, String standard)
                 : Optional.empty();
     }
 
-    /** The greatest whole number of its type. */
+    /** The largest whole number of the key's type. */
     private long widest() {
         return switch (type) {
             case "SHORT" -> Short.MAX_VALUE;
@@ -62,7 +62,7 @@ public record BrokerKey(String name, String type, String valid, String standard)
         };
     }
 
-    /** Regular expressions that a text must match, without the words of {@link #choices}. */
+    /** The regular expressions that a value must match. They do not cover {@link #choices}. */
     public List<String> patterns() {
         List<String> patterns = new ArrayList<>();
         BrokerChecks.pattern(name).ifPresent(patterns::add);
@@ -78,19 +78,19 @@ public record BrokerKey(String name, String type, String valid, String standard)
         return patterns;
     }
 
-    /** The words of which a value must be one, or a list of them; empty if any text will do. */
+    /** The words allowed as the value, or as the items of a list; empty if any text is accepted. */
     public List<String> choices() {
         return !valid.startsWith("[") || RANGE.matcher(valid).matches()
                 ? List.of()
                 : List.of(valid.substring(1, valid.indexOf(']')).split(", ", -1));
     }
 
-    /** Whether it may also have none of its {@link #choices}. */
+    /** Whether the value may also be empty, instead of one of the {@link #choices}. */
     public boolean isOptional() {
         return valid.endsWith(OR_NOTHING);
     }
 
-    /** What is wrong with a value, as a sentence; empty if nothing is. */
+    /** The reason why a value is invalid, for a message; empty if the value is valid. */
     public Optional<String> complaint(String value) {
         return byType(value).or(() -> BrokerChecks.complaint(name, value));
     }

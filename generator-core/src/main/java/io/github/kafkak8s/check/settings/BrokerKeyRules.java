@@ -143,7 +143,7 @@ public final class BrokerKeyRules {
         return REFERENCE.matcher(value).matches();
     }
 
-    /** Without its provider, Kafka takes a reference for the value itself. */
+    /** Checks that a referenced config provider is configured. Otherwise, Kafka uses the reference as a literal value. */
     private static void provider(PodSet podSet, Problems problems, String value) {
         Matcher reference = REFERENCE.matcher(value);
         if (reference.matches()) {

@@ -17,24 +17,24 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
-/** The broker keys of one line of Kafka, from the {@code ConfigDef} in its jars. */
+/** The broker keys of one release line of Kafka, from the {@code ConfigDef} in its jars. */
 public final class BrokerKeys {
     private static final List<String> LINES = KafkaVersion.LINES;
     private static final Map<String, BrokerKeys> LOADED = new ConcurrentHashMap<>();
-    /** What a ConfigDef says where Kafka may demand more at its start. */
+    /** The ConfigDef constraints that Kafka may tighten with further checks at startup. */
     private static final Set<String> LAX = Set.of("", "[0,...]");
-    /** What the log cleaner takes of the heap, for all its threads. */
+    /** The key for the heap memory that all threads of the log cleaner share. */
     public static final String CLEANER_BUFFER = "log.cleaner.dedupe.buffer.size";
 
     public static final String CLEANER_IO_BUFFER = "log.cleaner.io.buffer.size";
 
-    /** A whole number, as Kafka reads it. */
+    /** Matches a whole number, as Kafka parses it. */
     static final String WHOLE = "[+-]?[0-9]+";
 
     static final String HEARTBEAT = "broker.heartbeat.interval.ms";
 
     static final String LISTENER = "listener.name.";
-    /** Keys that brokers or their parts read although no ConfigDef has them; with any continuation behind a dot. */
+    /** Keys that brokers or their plugins read although no ConfigDef lists them. An entry that ends in a dot is a prefix. */
     static final List<String> PREFIXES = List.of(
             "allow.everyone.if.no.acl.found",
             "config.providers",
@@ -50,26 +50,26 @@ public final class BrokerKeys {
         this.keys = keys;
     }
 
-    /** The keys of a version's line. */
+    /** The keys of a version's release line. */
     public static BrokerKeys of(KafkaVersion version) {
         return of(version.line());
     }
 
-    /** The last line with the key, of those before the given one. */
+    /** The last release line before the given version that has the key. */
     public static Optional<String> lastLineWith(String key, KafkaVersion version) {
         return LINES.subList(0, LINES.indexOf(version.line())).stream()
                 .filter(line -> of(line).find(key).isPresent())
                 .reduce((earlier, later) -> later);
     }
 
-    /** The first line with the key, of those after the given one. */
+    /** The first release line after the given version that has the key. */
     public static Optional<String> firstLineWith(String key, KafkaVersion version) {
         return LINES.subList(LINES.indexOf(version.line()) + 1, LINES.size()).stream()
                 .filter(line -> of(line).find(key).isPresent())
                 .findFirst();
     }
 
-    /** The keys whose default number is another one in a later line, each with both of them. */
+    /** The keys whose numeric default differs between two versions, each with the old and the new default. */
     public static SortedMap<String, List<String>> changedDefaults(KafkaVersion from, KafkaVersion to) {
         SortedMap<String, List<String>> changed = new TreeMap<>();
         for (BrokerKey key : of(from).all()) {
@@ -85,22 +85,22 @@ public final class BrokerKeys {
         return keys.values();
     }
 
-    /** Whether brokers or their parts read it although no ConfigDef has it. */
+    /** Whether brokers or their plugins read a key although no ConfigDef lists it. */
     public static boolean isPrefixed(String key) {
         return PREFIXES.stream().anyMatch(prefix -> prefix.endsWith(".") ? key.startsWith(prefix) : key.equals(prefix));
     }
 
-    /** Whether it is a setting of one listener. */
+    /** Whether a key is a per-listener setting. */
     public static boolean isOfListener(String key) {
         return key.startsWith(LISTENER);
     }
 
-    /** Whether it is a setting of a listener that the cluster has. */
+    /** Whether a key is a setting of one of these listeners. */
     public static boolean isOfOneOf(List<Endpoint> endpoints, String key) {
         return endpoints.stream().anyMatch(endpoint -> key.startsWith(endpoint.prefix()));
     }
 
-    /** The row of a key; for {@code listener.name.NAME.KEY} and {@code …NAME.MECHANISM.KEY} that of {@code KEY}. */
+    /** The row of a key. For {@code listener.name.NAME.KEY} and {@code …NAME.MECHANISM.KEY}, returns the row of {@code KEY}. */
     public Optional<BrokerKey> find(String key) {
         if (!isOfListener(key)) {
             return Optional.ofNullable(keys.get(key));
@@ -114,15 +114,17 @@ public final class BrokerKeys {
     }
 
     /**
-     * A number as Kafka reads it, given or by default; empty for a reference, and for what is no number, which is refused
-     * elsewhere.
+     * The number that a key is set to, or its default. Empty for a reference, and for other non-numeric text, which another rule rejects.
      */
     public Optional<BigDecimal> number(Map<String, String> settings, String key) {
         String value = settings.getOrDefault(key, keys.get(key).standard());
         return value.matches(WHOLE) ? Optional.of(new BigDecimal(value)) : Optional.empty();
     }
 
-    /** What Kafka compares at its start, of keys that it has. Only KRaft controllers ask brokers for heartbeats. */
+    /**
+     * The pairs of keys that this release line compares at startup. The heartbeat pair applies only to KRaft, where brokers send
+     * heartbeats.
+     */
     public List<KeyComparison> comparisons(KafkaCluster cluster) {
         return BrokerChecks.COMPARISONS.stream()
                 .filter(pair -> keys.containsKey(pair.lesser()) && keys.containsKey(pair.greater()))
@@ -131,12 +133,12 @@ public final class BrokerKeys {
                 .toList();
     }
 
-    /** The keys that take the effect of this one where they are set. */
+    /** The keys that override this key when they are set. */
     public static List<String> winners(String key) {
         return BrokerChecks.WINNERS.getOrDefault(key, List.of());
     }
 
-    /** Keys without effect beside another one, as pairs, of keys that there are. */
+    /** The pairs of an overridden key and its overriding key, limited to the keys of this release line. */
     public List<List<String>> beaten() {
         return BrokerChecks.WINNERS.entrySet().stream()
                 .sorted(Map.Entry.comparingByKey())
@@ -145,19 +147,19 @@ public final class BrokerKeys {
                 .toList();
     }
 
-    /** The setting that says the same in the unit that Kafka has for it, e.g. {@code log.retention.ms=604800000}. */
+    /** The equivalent setting in the unit that Kafka uses for it, e.g. {@code log.retention.ms=604800000}. */
     public Optional<String> inOwnUnit(String key, String value) {
         return Units.convert(key, value, keys::containsKey);
     }
 
-    /** The valid key that most resembles a wrong one, if any does. */
+    /** The valid key that most resembles a wrong key, if any does. */
     public Optional<String> nearest(String wrong) {
         return Units.inOtherUnit(wrong, keys::containsKey).or(() -> nearest(wrong, keys.keySet().stream()));
     }
 
     static Optional<String> nearest(String wrong, Stream<String> keys) {
         int most = Math.max(3, wrong.length() / 3);
-        // A comparison takes as long as both are together, so not with what is much longer or shorter.
+        // A diff is slow for long texts, so keys of a very different length are skipped first.
         return keys.filter(key -> Math.abs(key.length() - wrong.length()) <= most)
                 .map(key -> Map.entry(key, edits(wrong, key)))
                 .filter(entry -> entry.getValue() <= most)

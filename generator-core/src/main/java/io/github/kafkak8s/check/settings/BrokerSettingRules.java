@@ -11,11 +11,11 @@ import java.util.SortedMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Checks broker settings that are valid alone, but with which Kafka does not start. */
+/** Checks broker settings that are valid one by one, but together keep Kafka from starting. */
 public final class BrokerSettingRules {
     private static final String PER_IP = "max.connections.per.ip";
     private static final String OVERRIDES = "max.connections.per.ip.overrides";
-    /** What each thread of the log cleaner needs. */
+    /** The minimum buffer size, in bytes, for each thread of the log cleaner. */
     private static final BigDecimal LEAST_BUFFER = BigDecimal.valueOf(1_048_577);
 
     private static final String CORDONED = "cordoned.log.dirs";

@@ -9,20 +9,20 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Two broker keys that Kafka compares at its start.
+ * Two broker keys whose values Kafka compares at startup.
  *
- * @param lesser the key whose value must not be more than the other
- * @param strict whether they must differ
- * @param greater the other key
- * @param from the least value of the other key that is compared, if there is one
+ * @param lesser the key whose value must not exceed the value of {@code greater}
+ * @param strict whether the values must also differ
+ * @param greater the key with the upper bound
+ * @param from the value of {@code greater} from which on the comparison applies, if there is such a threshold
  */
 public record KeyComparison(String lesser, boolean strict, String greater, Optional<BigDecimal> from) {
 
     /**
-     * Adds what Kafka refuses when it starts, or when it creates a topic.
+     * Reports the pairs of values that Kafka rejects at startup, or when it creates a topic.
      *
-     * @param own the settings of this place, by the broker key; those of other places are reported there
-     * @param settings what holds here, by the broker key
+     * @param own the keys that this part of the description sets, by broker key; keys set elsewhere are reported there
+     * @param settings the effective settings, by broker key
      */
     public static void check(
             Problems problems, KafkaCluster cluster, Map<String, String> own, Map<String, String> settings) {
@@ -54,11 +54,11 @@ public record KeyComparison(String lesser, boolean strict, String greater, Optio
     }
 
     /**
-     * What is wrong with values that this does not allow.
+     * The message for a pair of values that this comparison rejects.
      *
-     * @param ofGreater whether it is said of the greater key, or of the lesser
-     * @param other what to call the other key
-     * @param isDefault whether the other has Kafka's default
+     * @param ofGreater whether the message is about the greater key rather than the lesser key
+     * @param other the name of the other key in the message
+     * @param isDefault whether the other key has Kafka's default
      */
     private String complaint(
             BrokerKeys keys, boolean ofGreater, BigDecimal least, BigDecimal most, String other, boolean isDefault) {

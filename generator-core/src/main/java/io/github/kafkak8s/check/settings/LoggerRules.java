@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 public final class LoggerRules {
     private static final Pattern NAME = Pattern.compile("[A-Za-z_][A-Za-z0-9_$-]*(\\.[A-Za-z0-9_$-]+)*+");
 
-    /** Images with Logback 1.2 or Log4j 1. */
+    /** Matches the ZooKeeper images that contain Logback 1.2 or Log4j 1. */
     private static final Pattern OLD_ZOOKEEPER = Pattern.compile("(^|/)zookeeper:3[.]([4-7]|8[.][0-4]|9[.][0-3])\\b");
 
     private LoggerRules() {}

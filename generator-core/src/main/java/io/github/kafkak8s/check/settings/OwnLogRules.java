@@ -21,11 +21,11 @@ import java.util.stream.Stream;
 
 /** Checks the user's own logging configuration. Kafka starts whatever the file contains, so a mistake only shows as a missing log. */
 public final class OwnLogRules {
-    /** Matches the characters that YAML refuses in a block, or takes for the end of a line. */
+    /** Matches the characters that YAML rejects in a block scalar, or treats as a line break. */
     private static final String CONTROL =
             "[\\x00-\\x08\\x0b-\\x1f\\x7f-\\x9f\\x{2028}\\x{2029}\\x{feff}\\x{fffe}\\x{ffff}]";
 
-    /** Comments, layout patterns and names of loggers may mention passwords and files without containing any. */
+    /** Matches comments, layout patterns and logger names, which may mention passwords and files without containing any. */
     private static final String PROSE =
             "(?im)(^|[ \\t])#.*$|(^|[ \\t{,.])(conversion)?pattern[ \\t]*[:=].*$|^[ \\t]*log4j[.]logger[.].*$";
 
@@ -37,7 +37,7 @@ public final class OwnLogRules {
             "(?im)^[ \\t]*log4j[.]appender[.][^.\\s]+[.]file[ \\t]*[=:][ \\t]*(\\S+)";
     private static final String FILE_OF_LOG4J_2 = "(?i)\\bfile(?:Name|Pattern)[\"']?[ \\t]*:\\s*[\"']?([^\"'\\s,]+)";
 
-    /** So much of Kubernetes' 1 MiB for a ConfigMap is always free. */
+    /** The maximum size of the file. This much of a ConfigMap's 1 MiB is always free. */
     private static final int MOST_BYTES = 100_000;
 
     private OwnLogRules() {}
@@ -62,7 +62,7 @@ public final class OwnLogRules {
         });
     }
 
-    /** What the chart needs to check its value in the same way. */
+    /** The patterns and limits with which the chart applies the same checks to its value. */
     public static Map<String, Object> forChart(Layout layout) {
         return Map.of(
                 "isYaml",
@@ -127,7 +127,7 @@ public final class OwnLogRules {
         }
     }
 
-    /** Mistakes after which Log4j logs nothing, or only errors. */
+    /** Reports mistakes that make Log4j log nothing, or only errors. */
     private static void silence(Problems problems, Part configuration) {
         problems.addIf(
                 configuration.keys().stream().noneMatch("Loggers"::equalsIgnoreCase),
@@ -149,7 +149,7 @@ public final class OwnLogRules {
                                 + String.join(", ", LEVELS) + "."));
     }
 
-    /** The values of a key at any depth, without those that Log4j looks up later, and without words that YAML takes for flags. */
+    /** The values of a key at any depth, except lookups that Log4j resolves later, and words that YAML reads as booleans. */
     private static Stream<String> texts(Part part, String key) {
         return Stream.concat(
                 part.items().stream().flatMap(item -> texts(item, key)),
@@ -185,7 +185,7 @@ public final class OwnLogRules {
         return layout.podSets().stream().filter(PodSet::isKafka);
     }
 
-    /** What the path of a log file may begin with. */
+    /** The prefixes that the path of a log file may have. */
     private static List<String> writable(PodSet podSet) {
         Stream<String> mounts = podSet.group().pods().additions().mounts().stream()
                 .filter(mount -> !mount.readOnly())

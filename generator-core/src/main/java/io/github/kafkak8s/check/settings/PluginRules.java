@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 
 /** Plugins that brokers load from a volume. Other pods that load the same classes do not start without that volume. */
 public final class PluginRules {
-    /** Matches the keys that name classes, of all versions of Kafka, also those of config providers. */
+    /** Matches the keys that name classes, in all versions of Kafka, including the keys of config providers. */
     public static final String KEYS = "^([a-z].*[.])?(class([.]name)?|metrics?[.]reporters|assignors)$";
 
     /** Matches the full name of a class. */
@@ -25,10 +25,10 @@ public final class PluginRules {
     /** Matches the names of classes in Kafka's own jars. */
     public static final String OF_KAFKA = "^(org[.]apache[.])?kafka[.]";
 
-    /** Matches the repository of the image that has no other jars. */
+    /** Matches the repository of Apache's image, which contains only Kafka's own jars. */
     public static final String IMAGE = "(^|/)apache/kafka$";
 
-    /** The variable with the jars that Kafka's scripts load beside their own. */
+    /** The variable that lists the jars that Kafka's scripts load in addition to Kafka's own jars. */
     public static final String VARIABLE = "CLASSPATH";
 
     private static final Pattern IS_KEY = Pattern.compile(KEYS);
@@ -59,13 +59,13 @@ public final class PluginRules {
                 .toList();
     }
 
-    /** Whether pods load further jars than those of their image. */
+    /** Whether the pods load jars that are not in their image. */
     private static boolean hasPlugins(PodSet podSet) {
         Environment environment = podSet.group().pods().environment();
         return !environment.variables().getOrDefault(VARIABLE, "").isBlank() || hasOtherPlugins(podSet);
     }
 
-    /** Whether a mount, or a variable that refers to a Secret or ConfigMap, gives pods further jars. Other variables are chart values. */
+    /** Whether a mount, or a variable that refers to a Secret or ConfigMap, gives pods further jars. Literal variables are chart values. */
     public static boolean hasOtherPlugins(PodSet podSet) {
         String libraries = podSet.scripts().folder().replaceFirst("/[^/]*$", "/libs");
         return podSet.group().pods().environment().references().stream()
@@ -74,12 +74,12 @@ public final class PluginRules {
                         .anyMatch(mount -> mount.path().startsWith(libraries));
     }
 
-    /** Remote storage may have jars of its own, which no variable names. */
+    /** Whether a class has its own class path setting, as remote storage plugins can. No variable names such jars. */
     private static boolean hasClassPath(SortedMap<String, String> settings, String key) {
         return key.endsWith(".class.name") && settings.containsKey(key.replace(".class.name", ".class.path"));
     }
 
-    /** The first class that Kafka's image does not have; none if the key is not about classes. */
+    /** The first class in a value that is not in Kafka's image; empty if the key does not name classes. */
     static Optional<String> plugin(String key, String value) {
         return IS_KEY.matcher(key).find() && !BrokerKeys.isOfListener(key)
                 ? Stream.of(value.split(",", -1))
@@ -105,12 +105,12 @@ public final class PluginRules {
         }
     }
 
-    /** What messages call the pods. */
+    /** The name of the pods in messages. */
     public static String name(PodSet podSet) {
         return podSet.pool().map(pool -> "the brokers of the pool " + pool).orElse("controllers");
     }
 
-    /** The lines that give pods the plugins of these brokers. */
+    /** The Java calls that give other pods the plugins of these brokers. */
     private static String additions(PodSet brokers) {
         PodSettings pods = brokers.group().pods();
         String mounts = pods.additions().mounts().stream()

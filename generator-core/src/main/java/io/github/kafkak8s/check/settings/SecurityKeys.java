@@ -9,20 +9,20 @@ import io.github.kafkak8s.model.listener.SecurityProtocol;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/** Broker settings about TLS, logins and ACLs that a cluster accepts. */
+/** Decides which broker settings about TLS, logins and ACLs a cluster accepts. */
 public final class SecurityKeys {
-    /** The keys of ACLs, which the generator writes if the description has ACLs. */
+    /** Matches the ACL settings that the generator writes if the description has ACLs. */
     private static final String OF_ACLS =
             "allow\\.everyone\\.if\\.no\\.acl\\.found|authorizer\\.class\\.name|super\\.users";
 
     private SecurityKeys() {}
 
-    /** Whether the setting has no effect, or contradicts what the description says. */
+    /** Whether a key is refused, because it has no effect or contradicts the description. */
     public static boolean isRefused(Layout layout, String key) {
         return Pattern.compile(refused(layout)).matcher(key).find();
     }
 
-    /** Why, as a sentence. */
+    /** The message that explains why a setting is refused. */
     public static String reason(Layout layout, String key, String value) {
         String setting = (key + "=" + value).toLowerCase(Locale.ROOT);
         if (setting.contains("oauthbearer")
@@ -38,7 +38,7 @@ public final class SecurityKeys {
                 : "has no effect, because no listener uses TLS or authentication. Remove it, or add security(…).";
     }
 
-    /** The refused keys, as a regular expression to be found. */
+    /** A regular expression that finds the refused keys. */
     public static String refused(Layout layout) {
         String ofTokens = TokenLogins.owned(layout.clientListeners());
         String ofListeners = layout.hasAnyCertificates()
@@ -49,7 +49,7 @@ public final class SecurityKeys {
         return ofListeners + providers(layout);
     }
 
-    /** The keys of config providers on which logins depend, as a further alternative. */
+    /** A further alternative for the regular expression, which matches the keys of the config providers that logins depend on. */
     private static String providers(Layout layout) {
         // Descriptions with passwords and certificates could always list their own providers, and must still render.
         if (layout.inherited().flatMap(Inherited::jaas).isPresent()

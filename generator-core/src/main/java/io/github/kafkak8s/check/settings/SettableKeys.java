@@ -12,16 +12,16 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** The broker keys that a user may set, for those who check settings elsewhere. */
+/** The broker keys that a user may set, for code that checks settings outside this package. */
 public final class SettableKeys {
-    /** A key that only controllers with ZooKeeper read, although it is not a ZooKeeper setting by its name. */
+    /** A key that only ZooKeeper-based controllers read, although its name does not mention ZooKeeper. */
     public static final String OF_ZOOKEEPER = "leader.imbalance.per.broker.percentage";
 
     private static final int WORDS = 40;
 
     private SettableKeys() {}
 
-    /** Every settable key of a cluster, without those that belong to the generator or have no effect. */
+    /** Every settable key of a cluster, except keys that the generator owns or that have no effect. */
     public static SortedMap<String, BrokerKey> of(Layout layout) {
         SortedMap<String, BrokerKey> settable = new TreeMap<>();
         for (BrokerKey key : BrokerKeys.of(layout.cluster().version()).all()) {
@@ -32,7 +32,7 @@ public final class SettableKeys {
         return Collections.unmodifiableSortedMap(settable);
     }
 
-    /** Every key of topics that a user may set. */
+    /** Every topic key that a user may set. */
     public static SortedMap<String, BrokerKey> ofTopics(KafkaVersion version) {
         SortedMap<String, BrokerKey> settable = new TreeMap<>();
         TopicKeys.all().forEach(name -> TopicKeys.find(name, version).ifPresent(key -> settable.put(name, key)));
@@ -40,8 +40,8 @@ public final class SettableKeys {
     }
 
     /**
-     * Regular expressions for variables such as {@code KAFKA_LOG_RETENTION_HOURS}, from which the entrypoints of images make
-     * settings: those that begin like a key. Several, since YAML parsers refuse a very long one as a key.
+     * Regular expressions for variables that begin like a broker key, such as {@code KAFKA_LOG_RETENTION_HOURS}. The entrypoints of images
+     * turn such variables into settings. There are several expressions, because YAML parsers reject a very long key.
      */
     public static List<String> variables(KafkaVersion version) {
         List<String> beginnings = BrokerKeys.of(version).all().stream()
@@ -58,7 +58,7 @@ public final class SettableKeys {
         return patterns;
     }
 
-    /** Regular expressions of further keys that the brokers of a cluster or their parts read. */
+    /** Regular expressions for the keys outside the ConfigDef that a cluster's brokers or their plugins read. */
     public static List<String> patterns(Layout layout) {
         return Stream.concat(
                         BrokerKeys.PREFIXES.stream(),
@@ -82,7 +82,10 @@ public final class SettableKeys {
         return key.equals(OF_ZOOKEEPER) || (key.startsWith("zookeeper.") && ServerProperties.PLACED.contains(key));
     }
 
-    /** {@code num.partitions} for {@code KAFKA_NUM_PARTITIONS}, and for Bitnami's {@code KAFKA_CFG_NUM_PARTITIONS}. */
+    /**
+     * The broker key for a variable: {@code num.partitions} for {@code KAFKA_NUM_PARTITIONS}, and for Bitnami's {@code
+     * KAFKA_CFG_NUM_PARTITIONS}.
+     */
     public static String ofVariable(String name) {
         return name.replaceFirst("^KAFKA_(CFG_)?", "").toLowerCase(Locale.ROOT).replace('_', '.');
     }

@@ -22,11 +22,11 @@ import java.util.Set;
  * @see <a href="https://kafka.apache.org/documentation/#tiered_storage">Kafka: Tiered Storage</a>
  */
 public final class TieredStorageRules {
-    /** What brokers keep on their own disks. */
+    /** The key for the number of bytes of a partition that brokers keep on their own disks. */
     public static final String LOCAL_BYTES = "log.local.retention.bytes";
 
     private static final String MANAGER = "remote.log.storage.manager.class.name";
-    /** For a local retention: the same as without remote storage. */
+    /** The value of a local retention that means "the same as the total retention". */
     private static final BigDecimal SAME = BigDecimal.valueOf(-2);
 
     private static final long WEEK = 604_800_000;
@@ -55,7 +55,7 @@ public final class TieredStorageRules {
         }
     }
 
-    /** Kafka lists remote segments in a topic, which needs as many brokers as it has copies. */
+    /** Kafka lists remote segments in a topic, whose replication factor must not exceed the number of brokers. */
     private static void copies(Layout layout, Problems problems) {
         BrokerConfig config = layout.cluster().brokers().config();
         Map<String, String> given = new HashMap<>(config.pluginSettings());
@@ -73,7 +73,7 @@ public final class TieredStorageRules {
                         + ", or remove it.");
     }
 
-    /** The listeners of brokers, without those of controllers. */
+    /** The names of the brokers' listeners, without the controller listeners. */
     public static List<String> listeners(PodSet brokers) {
         return brokers.endpoints().stream()
                 .filter(endpoint -> !brokers.layout().control().contains(endpoint))
@@ -81,7 +81,7 @@ public final class TieredStorageRules {
                 .toList();
     }
 
-    /** Kafka ignores upper and lower case. */
+    /** Checks the listener for the metadata of remote segments. Kafka ignores the case of the listener's name. */
     private static void listener(Problems problems, PodSet podSet, Map<String, String> settings, Set<String> own) {
         String listener = settings.getOrDefault(TieredStorage.LISTENER, "");
         List<String> listeners = listeners(podSet);
@@ -99,14 +99,14 @@ public final class TieredStorageRules {
                         + " Set it in brokers.config.");
     }
 
-    /** How much of a partition Kafka keeps at all; negative if there is no limit. */
+    /** The total retention of a partition in bytes, local and remote; negative if there is no limit. */
     public static Optional<BigDecimal> bytes(BrokerKeys keys, Map<String, String> settings) {
         return keys.number(settings, "log.retention.bytes");
     }
 
-    /** How long Kafka keeps records at all; negative if there is no limit. */
+    /** The total retention in milliseconds, local and remote; negative if there is no limit. */
     public static Optional<BigDecimal> millis(BrokerKeys keys, Map<String, String> settings) {
-        // The first one that is set counts.
+        // The first key that is set takes precedence.
         for (Map.Entry<String, Long> unit : UNITS) {
             if (settings.containsKey(unit.getKey())) {
                 return keys.number(settings, unit.getKey())
@@ -116,7 +116,7 @@ public final class TieredStorageRules {
         return Optional.of(BigDecimal.valueOf(WEEK));
     }
 
-    /** Whether disks would keep more than Kafka keeps at all: brokers do not start with that, and Kafka refuses such a topic. */
+    /** Whether the local retention exceeds the total retention. Brokers do not start with such settings, and Kafka rejects such a topic. */
     public static boolean isMore(BigDecimal kept, BigDecimal most) {
         return most.signum() >= 0 && kept.compareTo(SAME) != 0 && (kept.signum() < 0 || kept.compareTo(most) > 0);
     }

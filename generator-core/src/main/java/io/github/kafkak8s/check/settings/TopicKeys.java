@@ -8,7 +8,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** Keys of topics, most of which have a default in a key of brokers, often of another name. */
+/** The topic keys. Most take their default from a broker key, which often has another name. */
 public final class TopicKeys {
     private static final List<Row> ROWS = VersionTable.rows("topic-config.tsv").stream()
             .map(row -> new Row(row[0], row[1], row[2], row[3]))
@@ -17,14 +17,14 @@ public final class TopicKeys {
     /**
      * A row of the table.
      *
-     * @param lines of Kafka that have the key
-     * @param ofBrokers the key of brokers with its default; empty if there is none
+     * @param lines the release lines of Kafka that have the key
+     * @param ofBrokers the broker key that sets the default; empty if there is none
      */
     private record Row(String lines, String name, String type, String ofBrokers) {}
 
     private TopicKeys() {}
 
-    /** What a key of topics accepts in a version of Kafka; empty if there is no such key, or if only tools set it. */
+    /** The type and valid values of a topic key in a version of Kafka; empty if the key is unknown, internal, or set only by tools. */
     public static Optional<BrokerKey> find(String topicKey, KafkaVersion version) {
         return rows(topicKey)
                 .filter(row -> VersionTable.isOf(row.lines(), version.line()))
@@ -35,12 +35,12 @@ public final class TopicKeys {
                         : BrokerKeys.of(version).find(row.ofBrokers()));
     }
 
-    /** Whether only tools set it, while they move replicas. */
+    /** Whether only tools set a key, while they move replicas. */
     public static boolean isOfTools(String topicKey) {
         return topicKey.endsWith(".replication.throttled.replicas");
     }
 
-    /** The setting of topics that says the same: {@code retention.ms=604800000} for {@code retention.days} or {@code log.retention.hours}. */
+    /** The equivalent topic setting: {@code retention.ms=604800000} for {@code retention.days} or {@code log.retention.hours}. */
     public static Optional<String> inOwnUnit(String wrong, String value, KafkaVersion version) {
         return ROWS.stream()
                 .filter(row -> find(row.name(), version).isPresent())
@@ -51,7 +51,7 @@ public final class TopicKeys {
                 .findFirst();
     }
 
-    /** The key of topics that a wrong one means, if it is a broker's or nearly right. */
+    /** The topic key that a wrong key probably means, if the wrong key is a broker key or nearly right. */
     public static Optional<String> nearest(String wrong, KafkaVersion version) {
         return ROWS.stream()
                 .filter(row -> row.ofBrokers().equals(wrong))
@@ -73,7 +73,7 @@ public final class TopicKeys {
         return new TreeSet<>(ROWS.stream().map(Row::name).toList());
     }
 
-    /** The key with the default of a topic's key on brokers, if it has another name: {@code log.retention.ms} for {@code retention.ms}. */
+    /** The broker key with a topic key's default, if the names differ: {@code log.retention.ms} for {@code retention.ms}. */
     public static Optional<String> brokerKey(String topicKey) {
         return rows(topicKey)
                 .map(Row::ofBrokers)
@@ -81,7 +81,7 @@ public final class TopicKeys {
                 .findFirst();
     }
 
-    /** Whether no broker key sets a default for it. */
+    /** Whether no broker key sets a default for this topic key. */
     public static boolean isOfTopicsOnly(String key) {
         return rows(key).anyMatch(row -> row.ofBrokers().isEmpty());
     }

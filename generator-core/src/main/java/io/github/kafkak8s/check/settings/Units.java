@@ -5,9 +5,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** Names of Kafka's keys end with their unit. One that ends with another is the same setting, but not with the same number. */
+/** Converts between the units that end the names of Kafka's keys. A key with another unit means the same setting, with another number. */
 final class Units {
-    /** In milliseconds, and those of most keys first. */
+    /** The units of time in milliseconds, the most common units first. */
     private static final Map<String, Long> TIMES = new LinkedHashMap<>();
 
     private static final Map<String, Long> SIZES = Map.of("bytes", 1L, "kb", 1L << 10, "mb", 1L << 20, "gb", 1L << 30);
@@ -22,7 +22,7 @@ final class Units {
 
     private Units() {}
 
-    /** {@code log.retention.ms=604800000} for {@code log.retention.days} and 7, if the first is a key. */
+    /** Converts a setting to the unit of an existing key: {@code log.retention.ms=604800000} for {@code log.retention.days} and 7. */
     static Optional<String> convert(String key, String value, Predicate<String> isKey) {
         int dot = key.lastIndexOf('.');
         String unit = key.substring(dot + 1);
@@ -42,7 +42,7 @@ final class Units {
                 .findFirst();
     }
 
-    /** {@code log.retention.ms} for {@code log.retention.days}, if the first is a key: never a size for a time. */
+    /** The existing key with another unit: {@code log.retention.ms} for {@code log.retention.days}. Never returns a size for a time. */
     static Optional<String> inOtherUnit(String key, Predicate<String> isKey) {
         String stem = key.substring(0, key.lastIndexOf('.') + 1);
         String unit = key.substring(stem.length());

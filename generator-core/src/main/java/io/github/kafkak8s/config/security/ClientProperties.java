@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** What clients of a listener with TLS put into their properties: text by path, without any secret. */
+/** The properties files for clients of TLS listeners, as text by path. The files contain no secrets. */
 public final class ClientProperties {
     private static final String WITH_PLAIN = """
             # If your user is one of the listener's PLAIN users, use these two lines instead:
@@ -35,12 +35,12 @@ public final class ClientProperties {
         return listener.certificates().isPresent() ? "ca-" + listener.name() + ".crt" : "ca.crt";
     }
 
-    /** The file that the CA of a Secret goes to. */
+    /** The name of the file for the CA of a Secret. */
     public static String authority(TlsSecret secret) {
         return secret.owner().equals(TlsSecret.CLUSTER) ? "ca.crt" : "ca-" + secret.owner() + ".crt";
     }
 
-    /** Client credentials of OAuth 2.0: what Kafka's own class exchanges for a token. */
+    /** The settings for OAuth 2.0 client credentials, which Kafka's own login class exchanges for a token. */
     private static String withToken(Tokens tokens) {
         Map<String, String> settings = TokenLogins.withSecret(tokens.tokenEndpoint("TOKEN_URL"));
         String text = """

@@ -7,10 +7,9 @@ import io.fabric8.kubernetes.api.model.SecurityContextBuilder;
 import io.github.kafkak8s.model.pod.PodSecurity;
 
 /**
- * Pod Security {@code restricted}, and a read-only root.
+ * Security contexts that meet the Pod Security level {@code restricted}, with a read-only root file system.
  *
- * @see <a href="https://kubernetes.io/docs/concepts/security/pod-security-standards/#restricted">Kubernetes: Pod Security
- *     Standards</a>
+ * @see <a href="https://kubernetes.io/docs/concepts/security/pod-security-standards/#restricted">Kubernetes: Pod Security Standards</a>
  */
 public final class SecurityContexts {
     private SecurityContexts() {}

@@ -10,38 +10,38 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Data and clients that would be left behind, until somebody accepts it by name. */
+/** The problems of an import. A problem that would leave data or clients behind stops the import until the user accepts it by name. */
 public final class ImportProblems {
     private final Map<String, String> byName = new LinkedHashMap<>();
     private final List<String> errors = new ArrayList<>();
     private final List<String> risks = new ArrayList<>();
 
     /**
-     * Something that takes records or clients along when it goes.
+     * Adds a problem that loses records or cuts off clients.
      *
-     * @param name by which it is accepted
+     * @param name the name by which the user accepts the problem
      */
     public void add(String name, Field field, String message) {
         byName.put(name, field + ": " + message);
         field.became(Outcome.LEFT, message);
     }
 
-    /** Something that works after the takeover, but may cut off clients later. Nobody needs to accept it. */
+    /** Adds a risk: something that works after the takeover, but may cut off clients later. The user does not need to accept a risk. */
     void risk(Field field, String message) {
         risks.add(field + ": " + message);
     }
 
-    /** What is left to do by hand, once all is accepted. */
+    /** The accepted problems and the risks, which the user must handle by hand. */
     List<String> caveats() {
         return Stream.concat(byName.values().stream(), risks.stream()).toList();
     }
 
-    /** Something that nobody can accept, since no description says it. */
+    /** Adds a problem that the user cannot accept, because no description can express the installation. */
     public void error(String message) {
         errors.add(message);
     }
 
-    /** @throws ImportException if there is anything that is not accepted */
+    /** @throws ImportException if there is an error, or a problem that is not accepted */
     void refuseAllBut(Set<String> accepted) {
         List<String> messages = new ArrayList<>(errors);
         List<String> open = byName.keySet().stream()

@@ -1,2 +1,2 @@
-/** The way from what runs to a description that says the same. */
+/** Derives an equivalent description from a running installation. */
 package io.github.kafkak8s.takeover.description;

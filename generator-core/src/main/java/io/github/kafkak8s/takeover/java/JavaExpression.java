@@ -8,12 +8,12 @@ import java.util.function.IntFunction;
 import java.util.function.UnaryOperator;
 
 /**
- * A part of a description together with the Java expression that returns it: {@code brokers.call(Brokers::firstNodeId, 5)} calls the method, and
- * writes {@code .firstNodeId(5)}. A call that changes nothing is not written, so the source has no defaults.
+ * A part of a description together with the Java expression that returns it: {@code brokers.call(Brokers::firstNodeId, 5)} calls the
+ * method, and writes {@code .firstNodeId(5)}. A call that changes nothing is not written, so the source has no defaults.
  *
- * @param value what the expression returns
+ * @param value the result of the expression
  * @param code the expression
- * @param reason comment above the next call; empty for none
+ * @param reason the comment above the next call; empty for none
  */
 public record JavaExpression<T>(T value, Code code, String reason) {
     /** A reference to a method without arguments. */
@@ -21,42 +21,42 @@ public record JavaExpression<T>(T value, Code code, String reason) {
         R call();
     }
 
-    /** A reference to a static method with one argument, or to another method without any. */
+    /** A reference to a static method with one argument, or to an instance method without arguments. */
     public interface Method1<A, R> extends Serializable {
         R call(A first);
     }
 
-    /** The same with one more argument. */
+    /** A reference to a static method with two arguments, or to an instance method with one argument. */
     public interface Method2<A, B, R> extends Serializable {
         R call(A first, B second);
     }
 
-    /** The same with one more argument. */
+    /** A reference to a static method with three arguments, or to an instance method with two arguments. */
     public interface Method3<A, B, C, R> extends Serializable {
         R call(A first, B second, C third);
     }
 
-    /** The same with one more argument. */
+    /** A reference to a static method with four arguments, or to an instance method with three arguments. */
     public interface Method4<A, B, C, D, R> extends Serializable {
         R call(A first, B second, C third, D fourth);
     }
 
-    /** {@code Storage.emptyDir()}. */
+    /** Starts with a factory without arguments, such as {@code Storage.emptyDir()}. */
     public static <R> JavaExpression<R> of(Method0<R> factory) {
         return start(factory.call(), factory);
     }
 
-    /** {@code Brokers.of(3)}. */
+    /** Starts with a factory with one argument, such as {@code Brokers.of(3)}. */
     public static <A, R> JavaExpression<R> of(Method1<A, R> factory, A argument) {
         return start(factory.call(argument), factory, argument);
     }
 
-    /** {@code Listener.plaintext("client", 9092)}. */
+    /** Starts with a factory with two arguments, such as {@code Listener.plaintext("client", 9092)}. */
     public static <A, B, R> JavaExpression<R> of(Method2<A, B, R> factory, A first, B second) {
         return start(factory.call(first, second), factory, first, second);
     }
 
-    /** {@code Storage.jbod(…)}, where each argument is an expression. */
+    /** Starts with a varargs factory whose arguments are expressions, such as {@code Storage.jbod(…)}. */
     public static <A, R> JavaExpression<R> ofAll(
             Method1<A[], R> factory, List<? extends JavaExpression<? extends A>> arguments, IntFunction<A[]> array) {
         return start(factory.call(values(arguments, array)), factory, codes(arguments));
@@ -67,57 +67,57 @@ public record JavaExpression<T>(T value, Code code, String reason) {
         return new JavaExpression<>(value, Code.of(method.type(), method.name(), arguments), "");
     }
 
-    /** The same expression, where the next call has a comment. */
+    /** Puts a comment above the next call. */
     public JavaExpression<T> because(String why) {
         return new JavaExpression<>(value, code, why);
     }
 
-    /** {@code .dynamicQuorum()}. */
+    /** Appends a call without arguments, such as {@code .dynamicQuorum()}. */
     public JavaExpression<T> call(Method1<T, T> method) {
         return then(method.call(value), method);
     }
 
-    /** {@code .firstNodeId(5)}. */
+    /** Appends a call with one argument, such as {@code .firstNodeId(5)}. */
     public <A> JavaExpression<T> call(Method2<T, A, T> method, A argument) {
         return then(method.call(value, argument), method, argument);
     }
 
-    /** {@code .onNodes("disk", "ssd")}. */
+    /** Appends a call with two arguments, such as {@code .onNodes("disk", "ssd")}. */
     public <A, B> JavaExpression<T> call(Method3<T, A, B, T> method, A first, B second) {
         return then(method.call(value, first, second), method, first, second);
     }
 
-    /** {@code .login(Mechanism.PLAIN, "mirror", "mirror-login")}. */
+    /** Appends a call with three arguments, such as {@code .login(Mechanism.PLAIN, "mirror", "mirror-login")}. */
     public <A, B, C> JavaExpression<T> call(Method4<T, A, B, C, T> method, A first, B second, C third) {
         return then(method.call(value, first, second, third), method, first, second, third);
     }
 
-    /** The call, if there is an argument for it. */
+    /** Appends a call if its argument is present. */
     public <A> JavaExpression<T> callIfPresent(Method2<T, A, T> method, Optional<A> argument) {
         return argument.map(present -> call(method, present)).orElse(this);
     }
 
-    /** {@code .storage(Storage.emptyDir())}. */
+    /** Appends a call whose argument is an expression, such as {@code .storage(Storage.emptyDir())}. */
     public <A> JavaExpression<T> with(Method2<T, A, T> method, JavaExpression<? extends A> argument) {
         return then(method.call(value, argument.value), method, argument.code);
     }
 
-    /** {@code .brokerPool("bulk", Brokers.of(3))}. */
+    /** Appends a call with a name and an expression, such as {@code .brokerPool("bulk", Brokers.of(3))}. */
     public <A, B> JavaExpression<T> with(Method3<T, A, B, T> method, A name, JavaExpression<? extends B> argument) {
         return then(method.call(value, name, argument.value), method, name, argument.code);
     }
 
-    /** {@code .topics(Topic.named("orders"), Topic.named("bills"))}. */
+    /** Appends a varargs call whose arguments are expressions, such as {@code .topics(Topic.named("orders"), Topic.named("bills"))}. */
     public <A> JavaExpression<T> withAll(
             Method2<T, A[], T> method, List<? extends JavaExpression<? extends A>> arguments, IntFunction<A[]> array) {
         return then(method.call(value, values(arguments, array)), method, codes(arguments));
     }
 
     /**
-     * {@code .networking(n -> n.clusterDomain("k8s.corp"))}.
+     * Appends a call whose argument is a lambda, such as {@code .networking(n -> n.clusterDomain("k8s.corp"))}.
      *
-     * @param parameter name of the parameter
-     * @param part what the method changes
+     * @param parameter the name of the lambda's parameter
+     * @param part the value that the lambda changes
      */
     public <P> JavaExpression<T> change(
             Method2<T, UnaryOperator<P>, T> method, String parameter, P part, UnaryOperator<JavaExpression<P>> change) {

@@ -12,7 +12,7 @@ import io.github.kafkak8s.model.ZooKeeper;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What would leave a migration waiting for ever. */
+/** The rules about mistakes that would leave a migration waiting forever. */
 class MigrationRulesTest {
     private static final KafkaCluster MIGRATING = KafkaCluster.named("shop")
             .version(KafkaVersion.V3_9_1)

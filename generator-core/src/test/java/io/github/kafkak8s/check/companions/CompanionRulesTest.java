@@ -139,7 +139,7 @@ class CompanionRulesTest {
         assertThat(problems(cluster)).contains(message);
     }
 
-    /** The start script, which a companion next to the brokers gets in its pod, cannot be rendered yet. */
+    /** A sidecar's pod contains the brokers' start script, which cannot be rendered while a listener is wrong. */
     @Test
     void aMistakeInAListenerIsReportedNextToACompanion() {
         Access addresses = Access.addresses("a.example.com:9094", "b.example.com:9094");

@@ -82,7 +82,7 @@ class MirrorRulesTest {
                 .containsExactly("companions[mirror-maker]." + message);
     }
 
-    /** With the first three, MirrorMaker loses or destroys records, and the comparison still says that the clusters are equal. */
+    /** With the first three keys, MirrorMaker loses or destroys records, and the comparison still reports that the clusters are equal. */
     @ParameterizedTest
     @ValueSource(
             strings = {

@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What can be wrong with that which users add to pods, with the exact message. */
+/** The rules about the additions that users make to pods, with the exact message that users see. */
 class AdditionRulesTest {
     private static final Resources RESOURCES = Resources.of(Cpu.millis(50), Size.mebibytes(64));
 

@@ -60,7 +60,8 @@ class EnvironmentRulesTest {
                         brokers(b -> b.env("KAFKA_OPTS", "-Da=b -javaagent:/agent.jar=7071:/a.yaml")),
                         "brokers.env[KAFKA_OPTS]: starts an agent in every JVM in the pod, which makes the probes"
                                 + " fail. Use jvmOption."),
-                // Kafka's scripts put it behind their own, and the shell would not find rm.
+                // Kafka's scripts put KAFKA_OPTS after their own options, and with this PATH the shell would not find
+                // rm.
                 arguments(
                         brokers(b -> b.env("KAFKA_OPTS", "-Da=b -Xmx8g").env("PATH", "$PATH:/opt/x")),
                         "brokers.env[PATH]: " + owned

@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Sizes that are accepted start: Kafka 4.3.1 does with a heap of 192 MiB, and runs out of memory with 160. */
+/** A broker starts with every accepted size. Kafka 4.3.1 starts with a heap of 192 MiB, and runs out of memory with 160 MiB. */
 class HeapRulesTest {
     private static final Size LEAST = Size.mebibytes(192);
     private static final Size BESIDE = Size.mebibytes(224);
@@ -35,7 +35,7 @@ class HeapRulesTest {
         }
     }
 
-    /** Follows each message once: the memory first, then the heap. */
+    /** Follows the advice of each message once: first for the memory, then for the heap. */
     private static void starts(Brokers described) {
         Brokers brokers = described;
         for (int step = 0; step < 2; step++) {

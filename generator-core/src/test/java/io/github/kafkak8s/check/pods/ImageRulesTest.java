@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Mirrors that can be one, and images that say no more than they can. */
+/** The rules about registry mirrors and image names. */
 class ImageRulesTest {
     private static final KafkaCluster ORDERS = TestClusters.kraft();
 

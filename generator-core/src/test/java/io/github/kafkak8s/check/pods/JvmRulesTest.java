@@ -23,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The JVM's options and Kafka's loggers: what cannot work, or has a place of its own, is refused. */
+/** The rules about JVM options and Kafka's loggers, which reject values that cannot work or that have their own option. */
 class JvmRulesTest {
 
     @Test

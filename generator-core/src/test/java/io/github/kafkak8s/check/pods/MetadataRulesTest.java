@@ -33,14 +33,15 @@ class MetadataRulesTest {
                 arguments(
                         ORDERS.annotation("argocd.argoproj.io/hook", "Sync"),
                         "annotation[argocd.argoproj.io/hook]: " + hook),
-                // The Namespace keeps its level, and kustomize would print nothing.
+                // The label would not change the Namespace's level, and with the annotation kustomize would print
+                // nothing.
                 arguments(
                         ORDERS.label("pod-security.kubernetes.io/enforce", "privileged"),
                         "label[pod-security.kubernetes.io/enforce]: has an effect only on a Namespace. Use Namespace.created(…).label(…), or acceptUnrestricted() in your decorations."),
                 arguments(
                         ORDERS.annotation("config.kubernetes.io/local-config", "true"),
                         "annotation[config.kubernetes.io/local-config]: " + owned),
-                // The API server checks these, as the fields that took their place.
+                // The API server validates these annotations like the fields that replaced them.
                 arguments(
                         ORDERS.brokers(Brokers.of(3)
                                 .annotation("container.apparmor.security.beta.kubernetes.io/kafka", "enforce")),
@@ -80,7 +81,7 @@ class MetadataRulesTest {
         assertThat(Check.problems(cluster)).singleElement().hasToString(message);
     }
 
-    /** Claim templates are immutable, and a selector of a label that changes would lose its pods. */
+    /** Claim templates are immutable, and a selector would lose its pods when one of its labels changes. */
     @Test
     void labelsAreOnObjectsAndPodsButInNoSelector() {
         String statefulSet = ClusterResources.of(ORDERS.label("team", "a")).objects().stream()

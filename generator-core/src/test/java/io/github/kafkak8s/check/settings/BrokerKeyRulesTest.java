@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Settings of another line of Kafka, and those of topics in a text of properties. */
+/** The rules about keys of another release line of Kafka, and about topic keys in a text of properties. */
 class BrokerKeyRulesTest {
 
     @Test

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Settings with which clusters run since the first version: they are rendered, with advice where something may be meant otherwise. */
+/** Settings that clusters have used since the first version still render, with advice where a setting may be a mistake. */
 class OlderSettingsTest {
     private static final KafkaCluster KRAFT = TestClusters.kraft().coordination(KRaft.dedicated(3));
     private static final KafkaCluster ZOOKEEPER =

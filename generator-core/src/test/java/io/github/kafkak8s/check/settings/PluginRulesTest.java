@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Classes from a volume of the brokers, which other pods load without having it. */
+/** The rules about plugin classes on a volume of the brokers, which other pods would load without having that volume. */
 class PluginRulesTest {
     private static final String FIX = " They do not have its jar, so they would not start."
             + " Add this to %s: .volume(…).mount(\"plugins\", \"/opt/plugins\").env(\"CLASSPATH\","
@@ -64,7 +64,7 @@ class PluginRulesTest {
         assertThat(problems(cluster.brokerPool("bulk", withPlugins(pool)))).isEmpty();
     }
 
-    /** Nobody but its owner knows what an image contains. */
+    /** Only the owner of an image knows which jars it contains. */
     @Test
     void anotherImageMayHaveTheJar() {
         Brokers brokers = withPlugins(Brokers.of(3))

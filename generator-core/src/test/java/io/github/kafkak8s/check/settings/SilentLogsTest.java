@@ -7,7 +7,7 @@ import io.github.kafkak8s.model.KafkaCluster;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Log configurations that only look wrong pass, and those after which Log4j is silent do not. */
+/** Log configurations that only look wrong are accepted, and configurations that silence Log4j are rejected. */
 class SilentLogsTest {
     private static final String FILE = """
             Configuration:

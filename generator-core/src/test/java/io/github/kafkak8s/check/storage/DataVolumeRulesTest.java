@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The rules about what a volume is, and which folders of it hold the data, with the exact message that users see. */
+/** The rules about data volumes and the folders that hold the data, with the exact message that users see. */
 class DataVolumeRulesTest {
     private static final Size GI = Size.gibibytes(1);
 
@@ -63,7 +63,7 @@ class DataVolumeRulesTest {
                         "brokers.config[log.dirs]: \"/var/lib/kafka/data/a/b\" and \"/var/lib/kafka/data/a\""
                                 + " overlap. Use separate folders."),
                 arguments(brokers(b -> b.mountPath("/var/lib/kafka/data/vol1")), ""),
-                // Longer than what a pattern that calls itself for each folder has a stack for.
+                // This path would overflow the stack of a pattern that recurses for each folder.
                 arguments(brokers(b -> b.mountPath("/a".repeat(10_000))), ""),
                 arguments(
                         kraft().coordination(KRaft.dedicated(3).mountPath("data")),

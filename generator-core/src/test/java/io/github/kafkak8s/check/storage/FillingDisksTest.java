@@ -35,7 +35,7 @@ class FillingDisksTest {
                 .contains(" less than 34.7 MiB per second in total.");
     }
 
-    /** Kafka gives a broker with small disks as many partitions as the others. */
+    /** Kafka gives a broker with small disks as many partitions as any other broker. */
     @Test
     void theSmallestDiskIsFullFirst() {
         Claim small = Storage.claim(Size.gibibytes(10));
@@ -69,7 +69,7 @@ class FillingDisksTest {
                 .hasSize(1);
     }
 
-    /** Their pages name the time that they have. */
+    /** The generated pages state each cluster's own retention time. */
     @Test
     void thePagesNextToTheManifestsSayHowLongRecordsStay() {
         assertThat(Generator.manifests(with(c -> c.logRetention(Duration.ofHours(36))))

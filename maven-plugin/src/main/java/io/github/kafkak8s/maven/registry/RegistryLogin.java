@@ -3,7 +3,7 @@ package io.github.kafkak8s.maven.registry;
 /**
  * A login for a registry.
  *
- * @param source where it is from, for messages
+ * @param source the origin of the login, for messages
  */
 public record RegistryLogin(String user, String password, String source) {
 

@@ -13,7 +13,7 @@ import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.Base64;
 import java.util.Map;
 
-/** A certificate with its private key. No record, which would show the key as text. */
+/** A certificate with its private key. This class is not a record, because a record's {@code toString} would print the key. */
 final class Identity {
     static final String CERTIFICATE = "tls.crt";
     static final String KEY = "tls.key";
@@ -26,7 +26,7 @@ final class Identity {
         this.key = key;
     }
 
-    /** The content of a Secret; null if it has no certificate yet. */
+    /** Reads the certificate and the key from a Secret, or returns null if the Secret has no certificate yet. */
     static Identity in(Secret secret) {
         if (!secret.has(CERTIFICATE)) {
             return null;
@@ -37,7 +37,7 @@ final class Identity {
             KeyFactory keys = KeyFactory.getInstance(certificate.getPublicKey().getAlgorithm());
             return new Identity(certificate, keys.generatePrivate(new PKCS8EncodedKeySpec(key)));
         } catch (GeneralSecurityException | IllegalArgumentException e) {
-            // Its message may quote the key.
+            // The exception's message may quote the key.
             throw new ProvisioningException("Secret " + secret.name() + " must contain a certificate in " + CERTIFICATE
                     + ", and its unencrypted PKCS#8 key in " + KEY + ". Restore the Secret from your backup");
         }
@@ -65,7 +65,7 @@ final class Identity {
         }
     }
 
-    /** The keys of its Secret, which are those that cert-manager writes. */
+    /** The entries of this certificate's Secret, under the same keys that cert-manager writes. */
     Map<String, String> files(Identity authority) throws GeneralSecurityException {
         return Map.of(
                 CERTIFICATE,

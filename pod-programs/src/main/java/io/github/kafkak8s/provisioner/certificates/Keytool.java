@@ -22,7 +22,7 @@ final class Keytool {
     private static final String AUTHORITY = "authority";
     private static final String NEW = "new";
 
-    /** It is only in memory, so the store on the node's disk reveals no key. */
+    /** The password of the temporary key store. It exists only in memory, so the file on the node's disk reveals no key. */
     private final String password = UUID.randomUUID().toString();
 
     Identity authority(String subject, int days) throws IOException, InterruptedException, GeneralSecurityException {
@@ -45,7 +45,7 @@ final class Keytool {
                 "san=" + String.join(",", hosts));
     }
 
-    /** @param authority null for a certificate that signs itself */
+    /** @param authority null for a self-signed certificate */
     private Identity create(Identity authority, String subject, int days, String... extensions)
             throws IOException, InterruptedException, GeneralSecurityException {
         List<String> options = new ArrayList<>(List.of("-genkeypair", "-keyalg", "EC", "-groupname", "secp256r1"));

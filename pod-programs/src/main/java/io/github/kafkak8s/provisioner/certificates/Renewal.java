@@ -45,11 +45,14 @@ public final class Renewal {
         }
     }
 
-    /** Starts again if another Job has written meanwhile, so that two Jobs never create two CAs. */
+    /**
+     * Creates or renews the certificates. Starts again if another Job has written a Secret meanwhile, so that two Jobs never create two
+     * CAs.
+     */
     public void run(Instant now) throws IOException, InterruptedException, GeneralSecurityException {
         List<String> hosts = List.of((environment.get("HOSTS") + " " + environment.get("OTHER_HOSTS")).split(" ", -1));
         while (true) {
-            // In this order, a certificate that is there always finds its CA.
+            // The CA is read second, so that the CA of an existing certificate is always found.
             Secret ofCluster = secrets.await(environment.get("TLS_SECRET"));
             Secret ofAuthority = secrets.await(environment.get("CA_SECRET"));
             Identity own = Identity.in(ofCluster);
@@ -95,7 +98,10 @@ public final class Renewal {
         return identity.certificate().getNotAfter().toInstant();
     }
 
-    /** They stay in the next certificate, because a running broker rejects a certificate that has lost a name. */
+    /**
+     * The hosts of the current certificate. The next certificate keeps them, because a running broker rejects a certificate that has lost a
+     * name.
+     */
     private static SortedSet<String> hosts(Identity own) throws IOException, GeneralSecurityException {
         Collection<List<?>> names = own == null ? null : own.certificate().getSubjectAlternativeNames();
         return normalized(
@@ -104,7 +110,10 @@ public final class Renewal {
                         : names.stream().map(name -> (String) name.get(1)).toList());
     }
 
-    /** As keytool takes them. An IPv6 address has many spellings, and the last part of a name begins with a letter. */
+    /**
+     * Formats hosts for keytool. An IPv6 address has many spellings, so it is normalized. The last label of a DNS name begins with a
+     * letter, so digits and dots alone are an IPv4 address.
+     */
     private static SortedSet<String> normalized(List<String> hosts) throws IOException {
         SortedSet<String> all = new TreeSet<>();
         for (String host : hosts) {

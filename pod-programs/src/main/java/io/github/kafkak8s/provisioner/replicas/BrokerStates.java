@@ -24,9 +24,9 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 
-/** What the controllers know of brokers that leave, or have left. */
+/** Cordons brokers that are leaving, and unregisters brokers that have been removed. */
 final class BrokerStates {
-    /** From Kafka 4.3 on: where no new partition goes. */
+    /** The setting that lists the log directories that get no new partitions, from Kafka 4.3 on. */
     private static final String CORDONED = "cordoned.log.dirs";
 
     private static final String ALL = "*";
@@ -44,14 +44,15 @@ final class BrokerStates {
     }
 
     /**
-     * Keeps new partitions away from brokers that leave, and lets those that stay have them again.
+     * Keeps new partitions away from leaving brokers, and allows new partitions again on the brokers that stay.
      *
-     * @see <a href="https://cwiki.apache.org/confluence/display/KAFKA/KIP-1066%3A+Mechanism+to+cordon+brokers+and+log+directories">KIP-1066:
+     * @see <a
+     *     href="https://cwiki.apache.org/confluence/display/KAFKA/KIP-1066%3A+Mechanism+to+cordon+brokers+and+log+directories">KIP-1066:
      *     Cordoned log directories</a>
      */
     void cordon(Rebalancing described) {
         Map<ConfigResource, Collection<AlterConfigOp>> changes = new HashMap<>();
-        // A broker itself answers for its settings.
+        // Only a running broker can report its own settings.
         List<ConfigResource> brokers = running().stream()
                 .filter(described.brokers()::contains)
                 .map(ConfigChanges::broker)
@@ -73,14 +74,14 @@ final class BrokerStates {
                                 ? "gets no new partitions"
                                 : "gets new partitions again"));
             } catch (ApiException e) {
-                // The features of the cluster are older than its brokers.
+                // The cluster's feature levels are older than its brokers, and do not allow cordoning yet.
                 report.say("broker " + broker.name() + ": may get new partitions, because Kafka says: "
                         + Answers.sentence(e));
             }
         });
     }
 
-    /** Forgets brokers that are not described any more, once they have stopped and if they have no replica. */
+    /** Unregisters the brokers that are no longer described, once they have stopped and if they hold no replica. */
     void release(Rebalancing described, Supplier<List<Partition>> partitions) throws InterruptedException {
         Set<Integer> running = awaitStopped(described.brokers());
         Set<Integer> holders = new TreeSet<>();
@@ -118,7 +119,7 @@ final class BrokerStates {
         }
     }
 
-    /** Nobody while Kafka 3.9 answers a newer Job, as during an upgrade: that version cannot list stopped brokers. */
+    /** All registered brokers. Empty while Kafka 3.9 answers a newer Job, as during an upgrade, because 3.9 cannot list stopped brokers. */
     private Collection<Node> registered() {
         try {
             return get(admin.describeCluster(withFenced()).nodes());
@@ -128,7 +129,10 @@ final class BrokerStates {
         }
     }
 
-    /** Returns who runs then. Those that are not described may be somebody else's, and never stop. */
+    /**
+     * Waits for undescribed brokers to stop, and returns the brokers that still run. The wait is limited, because such brokers may belong
+     * to somebody else and never stop.
+     */
     private Set<Integer> awaitStopped(Set<Integer> described) throws InterruptedException {
         long end = System.nanoTime() + patience;
         while (true) {
@@ -146,7 +150,7 @@ final class BrokerStates {
         return running;
     }
 
-    /** The libraries of Kafka 3.9 do not know them: there, people unregister brokers by hand. */
+    /** Options that include fenced brokers. The libraries of Kafka 3.9 lack this option, so with 3.9 people unregister brokers by hand. */
     private static DescribeClusterOptions withFenced() {
         DescribeClusterOptions options = new DescribeClusterOptions();
         call(options, "includeFencedBrokers", boolean.class, true);

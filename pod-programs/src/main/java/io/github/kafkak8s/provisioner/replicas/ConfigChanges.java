@@ -6,7 +6,7 @@ import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.common.config.ConfigResource;
 
-/** Settings that Kafka keeps beside those in the files of its pods. */
+/** Builds changes to dynamic settings, which Kafka stores in addition to the settings in the pods' files. */
 final class ConfigChanges {
     private ConfigChanges() {}
 

@@ -8,14 +8,14 @@ import java.util.TreeMap;
 /**
  * The replication factor that the description gives a topic.
  *
- * @param replicas of each partition
+ * @param replicas the number of replicas of each partition
  * @param minimum the topic's own {@code min.insync.replicas}; null for the brokers' default
  * @param isInternal whether Kafka owns the topic. Its factor only rises, because the description may merely derive it.
  */
 record Factor(int replicas, Integer minimum, boolean isInternal) {
     static final String MINIMUM = "min.insync.replicas";
 
-    /** Kafka's topics, with the start of the brokers' settings for them. */
+    /** Kafka's internal topics, each with the prefix of the broker settings that configure it. */
     private static final Map<String, String> INTERNAL = Map.of(
             "__consumer_offsets", "offsets.topic.",
             "__share_group_state", "share.coordinator.state.topic.",
@@ -24,7 +24,7 @@ record Factor(int replicas, Integer minimum, boolean isInternal) {
     /**
      * Reads the factors by topic. The kubelet updates the files while this program runs.
      *
-     * @param file with the settings of Kafka's topics
+     * @param file the file with the settings of Kafka's internal topics
      * @param topics the folder with a file for each described topic
      */
     static Map<String, Factor> read(Path file, Path topics) {
@@ -45,7 +45,7 @@ record Factor(int replicas, Integer minimum, boolean isInternal) {
         return factors;
     }
 
-    /** How many replicas a partition needs that has so many now. */
+    /** The number of replicas that a partition should have, given its current number. */
     int target(int now) {
         return isInternal ? Math.max(now, replicas) : replicas;
     }

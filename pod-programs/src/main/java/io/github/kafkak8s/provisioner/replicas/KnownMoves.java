@@ -12,15 +12,15 @@ import java.util.Map;
 final class KnownMoves {
     private final Map<String, Integer> factors = new HashMap<>();
 
-    /** Keeps the result of a move that has begun. */
+    /** Remembers the target of a move that has begun. */
     void add(Partition target) {
         factors.put(target.toString(), target.replicas().size());
     }
 
     /**
-     * The partitions that a broker describes as they were in the middle of a move.
+     * The partitions that a broker still describes as they were in the middle of a move.
      *
-     * @param wanted by topic. Another Job may have raised a partition to its described factor.
+     * @param wanted the described factors by topic. Another Job may have raised a partition to its described factor.
      */
     List<Partition> outdated(List<Partition> described, Map<String, Factor> wanted) {
         return described.stream()

@@ -31,7 +31,9 @@ final class Minimums {
         this.report = report;
     }
 
-    /** Fixes the minimum that holds now, for the topics that grow. The brokers' default may rise meanwhile, when they restart. */
+    /**
+     * Pins the effective minimum of the topics that gain replicas. The brokers' default may rise during the move, when the brokers restart.
+     */
     void hold(Map<String, Partition> before, List<Partition> plan) {
         Map<String, Integer> fewest = new TreeMap<>();
         for (Partition partition : plan) {
@@ -65,7 +67,7 @@ final class Minimums {
         });
     }
 
-    /** Whether somebody gave a topic a higher minimum than the described one, or than the brokers' default. */
+    /** Whether somebody gave a topic a higher minimum than the described minimum or, without one, than the brokers' default. */
     private static boolean isStricter(ConfigEntry found, Integer described) {
         int standard = found.synonyms().stream()
                 .filter(synonym -> synonym.source() != ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG)
@@ -99,7 +101,7 @@ final class Minimums {
                 try {
                     action.accept(topic, get(answers.get(ConfigChanges.topic(topic))));
                 } catch (UnknownTopicOrPartitionException missing) {
-                    // It is deleted, or will be created as described.
+                    // The topic has been deleted, or will be created as described.
                 }
             }
         }

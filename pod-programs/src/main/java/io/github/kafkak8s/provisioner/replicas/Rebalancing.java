@@ -7,15 +7,15 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * What is described of the brokers.
+ * The brokers and the throttle rate, as the description sets them.
  *
- * @param brokers the ids of all
- * @param leaving those that are to have no replica
- * @param bytesPerSecond what each broker may send, and receive, while replicas move
+ * @param brokers the ids of all brokers
+ * @param leaving the ids of the brokers that must be emptied
+ * @param bytesPerSecond the rate at which each broker may send, and receive, while replicas move
  */
 public record Rebalancing(Set<Integer> brokers, Set<Integer> leaving, long bytesPerSecond) {
 
-    /** Reads the file again each time: the kubelet brings it up to date while this program runs. */
+    /** Reads the file. The result is not cached, because the kubelet updates the file while this program runs. */
     public static Rebalancing read(Path file) {
         Map<String, String> lines = Description.read(file);
         return new Rebalancing(
@@ -34,7 +34,7 @@ public record Rebalancing(Set<Integer> brokers, Set<Integer> leaving, long bytes
         return ids;
     }
 
-    /** Those that are to have the replicas. */
+    /** The ids of the brokers that are not leaving, and so hold the replicas. */
     public Set<Integer> staying() {
         Set<Integer> staying = new TreeSet<>(brokers);
         staying.removeAll(leaving);

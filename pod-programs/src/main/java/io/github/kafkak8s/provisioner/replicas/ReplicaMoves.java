@@ -31,10 +31,10 @@ import org.apache.kafka.common.errors.NoReassignmentInProgressException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
 /**
- * Moves replicas until they are where they should be. All that it knows is in Kafka: killed at any time and started again, it goes on.
+ * Moves replicas until they are where they should be. All state is in Kafka, so a run that is killed at any time continues after a restart.
  */
 public final class ReplicaMoves {
-    /** So many copy at the same time. */
+    /** The maximum number of partitions that move at the same time. */
     private static final int PARTITIONS = 100;
 
     private static final long PAUSE_MILLIS = 1_000;
@@ -57,7 +57,7 @@ public final class ReplicaMoves {
         this.file = file;
         this.topics = topics;
         this.patienceSeconds = patienceSeconds;
-        // A broker that recovers its logs needs long.
+        // A broker can take a long time to recover its logs.
         this.patience = TimeUnit.SECONDS.toNanos(15L * patienceSeconds);
         this.throttle = new Throttle(admin);
         this.minimums = new Minimums(admin, report);
@@ -77,16 +77,19 @@ public final class ReplicaMoves {
             await();
             described = Rebalancing.read(file);
             states.cordon(described);
-            // First, because it may wait for long, and other replicas are in sync by then.
+            // The racks are read first, because that may wait for a long time, and the in-sync replicas change
+            // meanwhile.
             Map<Integer, String> racks = racks(described.staying());
             List<Partition> partitions = settledPartitions();
             if (reassignments() > 0) {
-                // Somebody else began meanwhile: partitions that move have more replicas than they will.
+                // Somebody else has started a move meanwhile. A moving partition lists more replicas than it will
+                // keep.
                 continue;
             }
             List<Partition> plan = ReplicaPlan.resized(racks, factors(), partitions, PARTITIONS);
             if (plan.isEmpty()) {
-                // Before other moves replace the throttles, which show the topics that have grown.
+                // Release the minimums before other moves replace the throttles, which mark the topics that have
+                // grown.
                 minimums.release(factors());
                 plan = ReplicaPlan.of(racks, described.leaving(), partitions, PARTITIONS);
             }
@@ -123,7 +126,10 @@ public final class ReplicaMoves {
         }
     }
 
-    /** Waits for all moves, also those that somebody else has started. A limit that was too low may have been raised meanwhile. */
+    /**
+     * Waits for all moves, including moves that somebody else started. Reapplies the throttle rate, which the user may have raised
+     * meanwhile.
+     */
     private void await() throws InterruptedException {
         long said = System.nanoTime() - QUIET;
         int left = reassignments();
@@ -185,12 +191,12 @@ public final class ReplicaMoves {
                 report.change("partition " + partition + ": replicas "
                         + before.get(partition.toString()).replicas() + " -> " + partition.replicas());
             } catch (UnknownTopicOrPartitionException | NoReassignmentInProgressException deleted) {
-                // The next round does not find it any more.
+                // The topic has been deleted, so the next round no longer finds the partition.
             }
         }
     }
 
-    /** Of those that stay. One that restarts is waited for. */
+    /** The racks of the staying brokers, by id. Waits for a broker that is restarting. */
     private Map<Integer, String> racks(Set<Integer> staying) throws InterruptedException {
         long end = System.nanoTime() + patience;
         while (true) {
@@ -219,7 +225,7 @@ public final class ReplicaMoves {
                 get(admin.listTopics(new ListTopicsOptions().listInternal(true)).names()));
     }
 
-    /** All of them; without topics that are deleted meanwhile. */
+    /** All partitions, except those of topics that are deleted while this method runs. */
     private List<Partition> partitions() {
         List<Partition> partitions = new ArrayList<>();
         for (List<String> some : Answers.chunks(names(), topic -> 10)) {

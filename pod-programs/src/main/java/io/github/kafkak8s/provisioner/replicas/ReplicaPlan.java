@@ -11,17 +11,17 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Where replicas go next: away from brokers that leave, then evenly on the others, each topic by itself and all together. It keeps the
- * replicas of a partition in different racks, and counts replicas, not bytes.
+ * Plans where replicas move next: away from leaving brokers, then evenly across the other brokers, per topic and in total. The plan keeps
+ * the replicas of a partition in different racks, and counts replicas, not bytes.
  *
- * <p>Each step makes the cluster more even, so it does not matter after how many of them somebody plans again.
+ * <p>Each step makes the cluster more even, so it is safe to plan again after any number of steps.
  */
 final class ReplicaPlan {
     /**
      * A partition.
      *
-     * @param replicas the first is the preferred leader
-     * @param inSync the first is the leader; empty without a leader
+     * @param replicas the brokers with a replica, the preferred leader first
+     * @param inSync the brokers that are in sync, the leader first; empty without a leader
      */
     record Partition(String topic, int number, List<Integer> replicas, List<Integer> inSync) {
         Partition(String topic, int number, List<Integer> replicas) {
@@ -40,7 +40,7 @@ final class ReplicaPlan {
     private final List<Partition> partitions = new ArrayList<>();
     private final Load replicas = new Load();
     private final Load leaders = new Load();
-    /** By name, since their replicas change. */
+    /** The changed partitions. The key is the name, because a partition's replicas change during planning. */
     private final Map<String, Partition> changed = new LinkedHashMap<>();
 
     private final int most;
@@ -59,8 +59,8 @@ final class ReplicaPlan {
     /**
      * The partitions that change, with their new replicas.
      *
-     * @param racks of the brokers that may get replicas, by id; empty texts without racks
-     * @param leaving brokers that are to have none
+     * @param racks the racks of the brokers that may get replicas, by id; an empty string for a broker without a rack
+     * @param leaving the brokers that must be emptied
      * @param most how many partitions may change
      * @throws ProvisioningException if too few brokers stay for a partition
      */
@@ -84,7 +84,7 @@ final class ReplicaPlan {
     /**
      * The partitions that get more or fewer replicas. No replica moves at the same time, so the remaining replicas keep their records.
      *
-     * @param factors by topic; other topics keep theirs
+     * @param factors the replication factors by topic; other topics keep their factor
      * @throws ProvisioningException if too few brokers stay for a factor
      */
     static List<Partition> resized(
@@ -119,7 +119,10 @@ final class ReplicaPlan {
         changed.put(partition.toString(), partition);
     }
 
-    /** Never the leader. First a replica that lags, then one on a leaving broker, in a shared rack, or on the fullest broker. */
+    /**
+     * Drops one replica, never the leader. Prefers a lagging replica, then a replica on a leaving broker, in a shared rack, or on the
+     * fullest broker.
+     */
     private void drop(Partition partition) {
         Integer broker = partition.replicas().stream()
                 .filter(replica -> !replica.equals(partition.inSync().get(0)))
@@ -152,13 +155,13 @@ final class ReplicaPlan {
         }
     }
 
-    /** Which of two brokers is the better place for a replica: a negative number for the first. */
+    /** Compares two brokers as places for a replica. The result is negative if the first broker is better. */
     private int compare(Partition partition, int old, int one, int other) {
         int byRack = Integer.compare(alike(partition, old, one), alike(partition, old, other));
         return byRack != 0 ? byRack : replicas.compare(partition.topic(), one, other);
     }
 
-    /** Until nothing gets better. */
+    /** Applies a step to all partitions until no partition improves. */
     private void repeat(Step step) {
         boolean better = true;
         while (better) {
@@ -172,7 +175,7 @@ final class ReplicaPlan {
     private boolean level(Partition partition) {
         int size = partition.replicas().size();
         for (int i = 0; i < size; i++) {
-            // Not always the first one, or new brokers would lead too much.
+            // Do not always start with the first replica, or new brokers would lead too many partitions.
             int place = (partition.number() + i) % size;
             int old = partition.replicas().get(place);
             for (int broker : racks.keySet()) {
@@ -188,7 +191,7 @@ final class ReplicaPlan {
         return false;
     }
 
-    /** Another order moves no data. */
+    /** Balances the preferred leaders by reordering a partition's replicas, which moves no data. */
     private boolean lead(Partition partition) {
         int first = partition.replicas().get(0);
         for (int place = 1; place < partition.replicas().size(); place++) {
@@ -237,7 +240,7 @@ final class ReplicaPlan {
         boolean improve(Partition partition);
     }
 
-    /** How much each broker has: of each topic, and of all. */
+    /** Counts replicas or leaders on each broker, per topic and in total. */
     private static final class Load {
         private static final String ALL = "";
         private final Map<String, Map<Integer, Integer>> byTopic = new HashMap<>();
@@ -258,7 +261,7 @@ final class ReplicaPlan {
             return ofTopic != 0 ? ofTopic : more(ALL, one, other);
         }
 
-        /** Whether all is more even if one goes from a broker to another, and never the other way round. */
+        /** Whether moving one replica or leader between two brokers evens out the load. The reverse move is then never better. */
         boolean isBetter(String topic, int from, int to) {
             int ofTopic = more(topic, from, to);
             return ofTopic > 1 || (ofTopic == 1 && more(ALL, from, to) > 1);

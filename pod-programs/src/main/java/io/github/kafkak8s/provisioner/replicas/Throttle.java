@@ -23,7 +23,7 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
 /**
- * Leaves clients their share of the network while replicas are copied. It holds only for replicas that are not in sync.
+ * Leaves clients their share of the network while replicas are copied. The throttle applies only to replicas that are not in sync.
  *
  * @see <a href="https://cwiki.apache.org/confluence/display/KAFKA/KIP-73+Replication+Quotas">KIP-73: Replication quotas</a>
  */
@@ -40,10 +40,10 @@ final class Throttle {
     }
 
     /**
-     * Throttles the brokers, and those replicas that a plan makes send and receive.
+     * Throttles the brokers, and the replicas that send or receive data under a plan.
      *
-     * @param brokers that run
-     * @param bytesPerSecond what each may send, and receive
+     * @param brokers the running brokers
+     * @param bytesPerSecond the rate at which each broker may send, and receive
      * @param before all partitions by name
      */
     void set(Set<Integer> brokers, long bytesPerSecond, Map<String, Partition> before, List<Partition> plan) {
@@ -73,14 +73,14 @@ final class Throttle {
         alter(changes);
     }
 
-    /** Sets what each broker may send, and receive, of replicas that are throttled. */
+    /** Sets the rate at which each broker may send, and receive, data of throttled replicas. */
     void limit(Set<Integer> brokers, long bytesPerSecond) {
         Map<ConfigResource, Collection<AlterConfigOp>> changes = new HashMap<>();
         brokers.forEach(broker -> changes.put(broker(broker), ConfigChanges.set(RATES, Long.toString(bytesPerSecond))));
         alter(changes);
     }
 
-    /** Removes all throttles, also those that a run left behind which was killed. */
+    /** Removes all throttles, including throttles that a killed run left behind. */
     void remove(Collection<Integer> brokers, Collection<String> topics) {
         Map<ConfigResource, Collection<AlterConfigOp>> changes = new HashMap<>();
         for (int broker : brokers) {
@@ -95,7 +95,7 @@ final class Throttle {
                                 changes.put(topic, delete(List.of(LEADERS, FOLLOWERS)));
                             }
                         } catch (UnknownTopicOrPartitionException deleted) {
-                            // Its settings are gone with it.
+                            // The topic's settings were deleted with the topic.
                         }
                     });
         }

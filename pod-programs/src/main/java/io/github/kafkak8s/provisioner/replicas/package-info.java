@@ -1,2 +1,2 @@
-/** Moves replicas to where the description of the brokers wants them. */
+/** Moves replicas between brokers to match the description. */
 package io.github.kafkak8s.provisioner.replicas;

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 
-/** A Secret as it was read. No record, which would show its content as text. */
+/** A Secret as it was read. This class is not a record, because a record's {@code toString} would print the content. */
 public final class Secret {
     private final String name;
     private final String title;
@@ -20,7 +20,7 @@ public final class Secret {
         return name;
     }
 
-    /** As messages name it: with its namespace, unless that is the Job's. */
+    /** The Secret's name for messages, with the namespace unless that is the Job's namespace. */
     public String title() {
         return title;
     }
@@ -29,12 +29,12 @@ public final class Secret {
         return json.at("/metadata/resourceVersion").asText();
     }
 
-    /** The cluster whose description has it; empty for one that others make. */
+    /** The name of the cluster that the Secret belongs to, from its instance label. Empty for a Secret without that label. */
     public String cluster() {
         return json.at("/metadata/labels").path("app.kubernetes.io/instance").asText();
     }
 
-    /** Whether it has text for all these keys. */
+    /** Whether all these keys have a non-empty value. */
     public boolean has(String... keys) {
         for (String key : keys) {
             if (get(key).isEmpty()) {
@@ -44,7 +44,7 @@ public final class Secret {
         return true;
     }
 
-    /** Empty if the key is missing. */
+    /** The decoded value of a key, or an empty string if the key is missing. */
     public String get(String key) {
         return new String(Base64.getDecoder().decode(json.path("data").path(key).asText()), StandardCharsets.UTF_8);
     }

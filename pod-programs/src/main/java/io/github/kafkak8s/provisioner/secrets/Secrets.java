@@ -26,7 +26,7 @@ import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
-/** The Secrets of a namespace, over the Kubernetes API as each pod finds it. */
+/** Reads and patches the Secrets of a namespace through the Kubernetes API, with the pod's ServiceAccount. */
 public final class Secrets {
     /** The folder with the token of a pod's ServiceAccount. */
     public static final Path ACCOUNT = Path.of("/var/run/secrets/kubernetes.io/serviceaccount");
@@ -41,14 +41,14 @@ public final class Secrets {
     private final HttpClient client;
     private final long end;
 
-    /** Null for the namespace of the Job. */
+    /** The namespace of the Secrets, or null for the namespace of the Job. */
     private final String namespace;
 
     /**
-     * Reads nothing yet.
+     * Creates the client without reading a Secret.
      *
      * @param account the folder with the token of the ServiceAccount
-     * @param patienceSeconds how long to wait for Secrets that do not exist yet, all in all
+     * @param patienceSeconds how long to wait in total for Secrets that do not exist yet
      */
     public Secrets(URI api, Path account, int patienceSeconds) {
         this.api = api;
@@ -109,7 +109,7 @@ public final class Secrets {
         }
     }
 
-    /** Waits for one that is made by others, such as cert-manager, until it has these keys. */
+    /** Waits until a Secret exists and has these keys. Another tool, such as cert-manager, may create the Secret. */
     public Secret await(String name, String... keys) throws InterruptedException {
         while (true) {
             HttpResponse<String> response = send(name, "GET", null);
@@ -131,7 +131,10 @@ public final class Secrets {
         return patch(secret, values, JSON.createObjectNode());
     }
 
-    /** The same for keys that must never change. Kubernetes then rejects tools that would empty the Secret, as a Helm rollback can. */
+    /**
+     * Writes keys that must never change, and marks the Secret immutable. Kubernetes then rejects tools that would empty the Secret, as a
+     * Helm rollback can.
+     */
     public boolean patchForGood(Secret secret, Map<String, String> values) throws InterruptedException {
         return patch(secret, values, JSON.createObjectNode().put("immutable", true));
     }
@@ -164,7 +167,7 @@ public final class Secrets {
                                     + " it. Check that the namespace " + namespace
                                     + " exists. Then apply the manifests or the chart again, and run this Job again");
                 }
-                // Without the body, which may repeat what was sent.
+                // The response body is left out, because it may repeat the values that were sent.
                 failure = "HTTP status " + status;
                 if (status < 500 && status != 429) {
                     break;
@@ -181,7 +184,7 @@ public final class Secrets {
         String path = "/api/v1/namespaces/" + (namespace == null ? home() : namespace) + "/secrets/" + name;
         return HttpRequest.newBuilder(api.resolve(path))
                 .timeout(TIMEOUT)
-                // Kubernetes renews it.
+                // The token is read for each request, because Kubernetes renews it.
                 .header(
                         "Authorization",
                         "Bearer " + Files.readString(account.resolve("token")).strip())
@@ -194,7 +197,7 @@ public final class Secrets {
         try {
             return JSON.readTree(body);
         } catch (JsonProcessingException e) {
-            // Its message may quote the text.
+            // The exception's message may quote the Secret.
             throw new ProvisioningException("the Kubernetes API did not answer with JSON");
         }
     }

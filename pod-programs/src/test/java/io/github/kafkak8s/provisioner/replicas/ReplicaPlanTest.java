@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Replicas end where they should be, whatever the cluster looks like before. */
+/** Replicas end up where they should be, whatever the initial state of the cluster. */
 class ReplicaPlanTest {
     private static final int ALL = Integer.MAX_VALUE;
 
@@ -96,7 +96,7 @@ class ReplicaPlanTest {
                         "partition orders-0 has 3 replicas, and 2 brokers stay: keep more brokers, or describe the topic with a lower replicationFactor. For Kafka's internal topics, use kafka-reassign-partitions.sh");
     }
 
-    /** Random clusters with a fixed seed: plans of a few partitions at a time come to an end, and then all holds. */
+    /** Plans of a few partitions at a time terminate, and leave the cluster even. The clusters are random, with a fixed seed. */
     @Test
     void anyClusterBecomesEvenInSmallSteps() {
         Random random = new Random(19);
