@@ -24,15 +24,17 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * The rules accept what Kafka starts with, and nothing else: each broker key with values at the edges of what its type holds, its
- * table allows, and other keys are by default.
+ * The rules accept exactly the settings that Kafka starts with. Each broker key is tried with values at the limits of its type, at the
+ * limits in its table, and at the defaults of other keys.
  */
 @Tag("settings")
 class BrokerValuesTest {
     private static final KafkaVersion VERSION = KafkaVersion.of(KafkaJars.version());
     private static final Pattern NUMBER = Pattern.compile("-?\\d+");
 
-    /** What Kafka takes and the rules refuse, by the start of the setting or a part of the message, and why. */
+    /**
+     * The settings that Kafka accepts but the rules reject, each with the reason. A key is the start of a setting or a part of the message.
+     */
     private static final Map<String, String> HARMFUL = Map.ofEntries(
             entry("default.replication.factor=", "there are fewer brokers than copies"),
             entry("group.max.session.timeout.ms=", "consumers by default ask for more"),
@@ -69,7 +71,7 @@ class BrokerValuesTest {
             "broker.session.timeout.ms=", "the controllers would never count the broker",
             "share.coordinator.state.topic.", "there are fewer brokers than copies, or none may be down");
 
-    /** Classes are in the users' images. */
+    /** Matches complaints about missing classes, which are ignored because the classes are in the users' images. */
     private static final Pattern CLASS =
             Pattern.compile("(?s).*(could not|cannot) be found.*|.*is not an instance of.*");
 
@@ -80,7 +82,7 @@ class BrokerValuesTest {
         Set<String> refusedByRulesOnly = new TreeSet<>();
         Map<String, String> rows = KafkaJars.keys();
         SettableKeys.of(Layout.of(KafkaCluster.named("a").version(VERSION))).forEach((key, setting) -> {
-            // Nobody may read secrets, so no description has one.
+            // No description contains a secret, so secret keys are not tried.
             for (String value :
                     setting.isSecret() ? Set.<String>of() : values((rows.get(key) + "\t\t").split("\t", -1))) {
                 KafkaCluster cluster = cluster(key, value);
@@ -127,7 +129,7 @@ class BrokerValuesTest {
         return settings;
     }
 
-    /** Of a row of the table: key, type, valid values and default. */
+    /** The values to try for a row of the table, which consists of key, type, valid values and default. */
     private static Set<String> values(String... row) {
         Set<String> values = new TreeSet<>(Set.of("", "x", "0"));
         switch (row[1]) {

@@ -22,10 +22,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Kafka's controller, with the settings that {@link ControllerConfig} leaves it. */
+/** Tests Kafka's controller with the settings that {@link ControllerConfig} passes on to it. */
 @Tag("settings")
 class ControllerConfigReadTest {
-    /** The second setting contradicts the first, which is the brokers' own. */
+    /** In each row, the topic or group setting contradicts the broker setting in the first column. */
     @ParameterizedTest
     @CsvSource({
         "log.cleaner.min.compaction.lag.ms=1000, TOPIC, max.compaction.lag.ms, 500",
@@ -50,7 +50,7 @@ class ControllerConfigReadTest {
                 .isEmpty();
     }
 
-    /** What remains of a pair must not contradict the default of the other. */
+    /** If a controller gets only one setting of a pair, that setting must not contradict the default of the other. */
     @Test
     void itStartsWithHalfOfAPair() {
         BrokerConfig config = BrokerConfig.empty().properties("""

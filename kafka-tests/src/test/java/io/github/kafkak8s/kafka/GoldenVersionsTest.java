@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.w3c.dom.Document;
 import org.w3c.dom.NodeList;
 
-/** The POM has an execution of Surefire with the newest version of each line of Kafka, and of each product in a golden. */
+/** The POM has a Surefire execution for the newest version of each release line of Kafka, and for each product in a golden. */
 class GoldenVersionsTest {
 
     @Test
@@ -47,7 +47,7 @@ class GoldenVersionsTest {
                         .isIn(tested));
     }
 
-    /** Surefire does not look at these class paths when it decides that it has run an execution before. */
+    /** Surefire ignores the additional class paths when it decides whether an execution has already run. */
     @Test
     void noExecutionIsTakenForAnother() throws Exception {
         assertThat(values("//reportNameSuffix"))

@@ -16,7 +16,9 @@ import org.apache.kafka.common.security.JaasContext;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The script that the page runs in an old pod finds the entry that Kafka uses there. Kafka's own parser judges the result. */
+/**
+ * The script that the takeover page runs in an old pod finds the JAAS entry that Kafka uses there. Kafka's own parser checks the result.
+ */
 class JaasScriptTest {
     private static final String PLAIN = "org.apache.kafka.common.security.plain.PlainLoginModule required";
     private static final String SCRAM = "org.apache.kafka.common.security.scram.ScramLoginModule required";

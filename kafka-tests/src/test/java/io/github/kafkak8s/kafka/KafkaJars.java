@@ -17,10 +17,10 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Kafka, of the version on the class path. */
+/** Calls into the version of Kafka that is on the class path. */
 public final class KafkaJars {
     private static final String KAFKA_CONFIG = "kafka.server.KafkaConfig";
-    /** Validators whose text says all that they accept. */
+    /** The validators whose text fully describes the values that they accept. */
     private static final Set<String> TELLING = Set.of("NonEmptyString", "Range", "ValidList", "ValidString");
 
     private KafkaJars() {}
@@ -36,7 +36,7 @@ public final class KafkaJars {
         return properties.getProperty("version");
     }
 
-    /** Reads the settings as a server and its log do at their start, and throws what they would throw. */
+    /** Parses the settings as a server and its log do at startup, and throws the same exceptions. */
     static void readConfig(Map<String, String> settings) {
         Properties properties = new Properties();
         properties.putAll(settings);
@@ -67,7 +67,7 @@ public final class KafkaJars {
         return rows;
     }
 
-    /** The rows of the table of topic keys: key, type, and the key of brokers with the default. */
+    /** The rows of the table of topic keys: key, type, and the broker key that sets the default. */
     static Collection<String> topicKeys() {
         Map<?, ?> ofBrokers = (Map<?, ?>) Reflection.constant(
                 "org.apache.kafka.server.config.ServerTopicConfigSynonyms", "TOPIC_CONFIG_SYNONYMS");
@@ -100,7 +100,7 @@ public final class KafkaJars {
         return rows;
     }
 
-    /** Runs {@code kafka-storage.sh}; returns what it wrote, and throws if it fails. */
+    /** Runs {@code kafka-storage.sh} and returns its output. Throws if the tool fails. */
     public static String storageTool(List<String> arguments) {
         ByteArrayOutputStream output = new ByteArrayOutputStream();
         Object exitCode = Reflection.callStatic(

@@ -20,9 +20,9 @@ final class Log4j {
     private Log4j() {}
 
     /**
-     * What the root logger does.
+     * The configuration of the root logger.
      *
-     * @param appenders each as its name and the pattern of its layout
+     * @param appenders the name and the layout pattern of each appender
      */
     record Root(String level, List<String> appenders) {}
 
@@ -30,7 +30,7 @@ final class Log4j {
         return FILE_1.equals(file) ? first(text) : second(text);
     }
 
-    /** The level that a logger has, of its own or of one above it. */
+    /** The effective level of a logger, which may be inherited from a parent. */
     static String level(String file, String text, String logger) {
         if (FILE_1.equals(file)) {
             configureFirst(text);
@@ -41,7 +41,7 @@ final class Log4j {
         return Reflection.call(found, "getLevel").toString();
     }
 
-    /** What the root logger of Log4j 2 writes for an error. */
+    /** The text that the root logger of Log4j 2 writes for an error. */
     static String written(String text, String logger, String message, Throwable thrown) {
         Map<?, ?> appenders =
                 (Map<?, ?>) Reflection.call(Reflection.call(configureSecond(text), "getRootLogger"), "getAppenders");

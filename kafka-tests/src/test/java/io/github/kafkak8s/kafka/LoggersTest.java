@@ -11,7 +11,7 @@ import java.io.IOException;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Log4j, as Kafka brings it, gives each logger of the description its level, and every other that of the root. */
+/** Kafka's own Log4j gives each described logger its level, and all other loggers the level of the root logger. */
 class LoggersTest {
     private static final Map<String, LogLevel> LOGGERS = Map.of(
             "kafka.request.logger", LogLevel.ERROR,

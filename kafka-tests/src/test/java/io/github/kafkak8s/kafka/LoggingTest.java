@@ -25,10 +25,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Log4j, as Kafka brings it, makes of the samples' files a root logger that writes. */
+/** From each sample's file, Kafka's own Log4j configures a root logger that writes to the output. */
 class LoggingTest {
 
-    /** Those with text; JSON has its own test. */
+    /** The samples that log plain text. JSON has its own test. */
     static List<PodFiles> samples() throws IOException {
         return ServerFiles.ofSamples().stream()
                 .filter(files -> !files.text(file(files)).contains("JsonLayout"))

@@ -11,7 +11,7 @@ import io.github.kafkak8s.products.PropertiesFile;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Another CA may sign for any subject: Kafka must not take its certificates for those of the cluster. */
+/** Another CA may sign any subject, so Kafka must not mistake that CA's certificates for the cluster's own certificates. */
 class PrincipalMappingTest {
     @Test
     void certificatesOfAnotherCaAreOtherUsers() {

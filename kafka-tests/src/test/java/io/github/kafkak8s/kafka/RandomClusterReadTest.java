@@ -14,7 +14,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 
-/** Kafka accepts the server.properties of whole descriptions with options at random. */
+/** Kafka accepts the server.properties of complete descriptions with random options. */
 class RandomClusterReadTest {
     @Provide
     Arbitrary<KafkaCluster> clusters() {

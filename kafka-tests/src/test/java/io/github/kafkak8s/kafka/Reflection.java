@@ -7,7 +7,7 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.util.stream.Stream;
 
-/** Calls of products, which nothing can be compiled against: each of several versions has a class path of its own. */
+/** Calls Kafka and other products by reflection. Tests cannot compile against them, because each version has its own class path. */
 public final class Reflection {
     private Reflection() {}
 
@@ -32,7 +32,7 @@ public final class Reflection {
         return call(target.getClass(), target, method, arguments);
     }
 
-    /** Calls a method of a public type, of which the target's own class may be none. */
+    /** Calls a method through a public type, because the target's own class may not be public. */
     public static Object callAs(String type, Object target, String method, Object... arguments) {
         return call(type(type), target, method, arguments);
     }
@@ -45,7 +45,7 @@ public final class Reflection {
         return run(() -> target.getClass().getField(field).get(target));
     }
 
-    /** Whether there is such a private field, and it is true. */
+    /** Whether the target has this private field, and the field is true. */
     static boolean isSet(Object target, String flag) {
         return Stream.of(target.getClass().getDeclaredFields())
                 .filter(field -> field.getName().equals(flag))

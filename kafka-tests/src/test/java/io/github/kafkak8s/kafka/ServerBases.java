@@ -14,9 +14,9 @@ import io.github.kafkak8s.model.pod.PodVolume;
 import io.github.kafkak8s.model.unit.Size;
 import java.util.Map;
 
-/** Descriptions with settings of servers that no sample has: plugins, tiered storage, large messages, addresses outside. */
+/** Descriptions with server settings that no sample has: plugins, tiered storage, large messages and external addresses. */
 final class ServerBases {
-    /** Where pods mount the jars with the classes of {@code com.example}. */
+    /** The path at which pods mount the jars with the classes of {@code com.example}. */
     static final String JARS = "/opt/plugins";
 
     private static final String REPORTER = "com.example.BalancerReporter";
@@ -33,7 +33,7 @@ final class ServerBases {
                 KafkaCluster.named("one").brokers(brokers(1).config(ServerBases::tiered)));
     }
 
-    /** Controllers have no jars, and know that storage is tiered. */
+    /** A cluster whose controllers have no plugin jars, but have tiered storage turned on. */
     private static KafkaCluster pluginsOfBrokers() {
         return KafkaCluster.named("brokers")
                 .coordination(KRaft.dedicated(3))
@@ -45,7 +45,7 @@ final class ServerBases {
                                 .plugin("balancer.reporter.topic", "__metrics")));
     }
 
-    /** With TLS, in a Kubernetes cluster with another domain. */
+    /** A cluster with plugins on all nodes and with TLS, in a Kubernetes cluster with another domain. */
     private static KafkaCluster pluginsOfAllNodes() {
         String client = "rlmm.config.remote.log.metadata.common.client.";
         return KafkaCluster.named("all")

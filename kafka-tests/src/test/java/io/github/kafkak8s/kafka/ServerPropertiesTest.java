@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ServerPropertiesTest {
     private static final String FILE = "server.properties";
 
-    /** Of the node, which is the rack of some brokers. */
+    /** The zone of the Kubernetes node, which some brokers use as their rack. */
     static final Map<String, String> ZONE = Map.of(StartScripts.ZONE_VARIABLE, "eu-1a", PodPaths.ZONE_FILE, "eu-1a");
 
     @TempDir
@@ -127,7 +127,7 @@ class ServerPropertiesTest {
         }
     }
 
-    /** @param folder for what the pods write */
+    /** @param folder the folder for the files that the pods write */
     static void check(PodFiles files, Path folder) throws IOException, InterruptedException {
         for (String pod : files.pods()) {
             String text = PodStart.run(files, pod, folder, ZONE).server().config();
@@ -154,8 +154,8 @@ class ServerPropertiesTest {
     private static Stream<String> unknown(String text) {
         Set<String> known = KafkaJars.keys().keySet();
         return PropertiesFile.parse(PropertiesFile.withoutPlugins(text)).keySet().stream()
-                // The authorizer and the list of remote segments read some of them, and the others are for any
-                // configuration.
+                // The authorizer and the remote log metadata manager read some of these keys. The other keys are valid
+                // in any configuration.
                 .filter(key ->
                         !key.matches("listener[.]name[.].*|super[.]users|config[.]providers.*|rlmm[.]config[.].*"))
                 .filter(key -> !known.contains(key));

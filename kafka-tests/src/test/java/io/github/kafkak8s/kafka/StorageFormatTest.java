@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Kafka formats a new volume with the very arguments of start.sh. */
+/** Kafka formats a new volume with exactly the arguments that start.sh passes. */
 class StorageFormatTest {
     private static final String START = "start.sh";
 
@@ -55,7 +55,7 @@ class StorageFormatTest {
         }
     }
 
-    /** A broker goes on with the disks that are left. */
+    /** A broker continues with its remaining disks. */
     @Test
     void aBrokenDiskDoesNotStopTheOthers() throws IOException, InterruptedException {
         Volume disk = Storage.claim(Size.gibibytes(10));

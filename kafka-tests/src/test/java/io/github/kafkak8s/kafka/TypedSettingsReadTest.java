@@ -24,7 +24,7 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Kafka itself takes what the typed methods of {@link BrokerConfig} write, and has the same keys of topics. */
+/** Kafka accepts the settings that the typed methods of {@link BrokerConfig} write, and has the same topic keys. */
 @Tag("settings")
 class TypedSettingsReadTest {
 
@@ -41,7 +41,7 @@ class TypedSettingsReadTest {
             Set<String> unknown =
                     new TreeSet<>(changed.brokers().config().settings().keySet());
             unknown.removeAll(KafkaJars.keys().keySet());
-            // Its class is the user's.
+            // The class of the quota callback belongs to the user, and is missing here.
             if (unknown.isEmpty() && !method.getName().equals("clientQuotaCallback")) {
                 cluster = withTwoCopies(changed);
             }
@@ -80,7 +80,7 @@ class TypedSettingsReadTest {
         assertThat(expected.keySet()).noneMatch(TopicKeys::isOfTopicsOnly);
     }
 
-    /** The samples say three copies and three that must be written, which a rule refuses. */
+    /** Lowers the minimums of in-sync replicas to 2. The samples set both the factor and the minimum to 3, which a rule rejects. */
     private static KafkaCluster withTwoCopies(KafkaCluster cluster) {
         return cluster.brokers(cluster.brokers().config(config -> {
             BrokerConfig changed = config;

@@ -22,7 +22,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The tables say of this line of Kafka what its jars say. {@code -Dtables.refresh} writes them. */
+/** The version tables match the jars of this release line of Kafka. {@code -Dtables.refresh} rewrites the tables. */
 @Tag("settings")
 class VersionTableTest {
     private static final String REFRESH = "tables.refresh";
@@ -52,7 +52,7 @@ class VersionTableTest {
                 .isEmpty();
     }
 
-    /** The table with these rows for this line of Kafka, and its own for the others. */
+    /** The table with the jars' rows for the tested release line, and its existing rows for the other lines. */
     private static String with(Collection<String> ofJars, List<String> table) {
         String tested = KafkaVersion.of(KafkaJars.version()).line();
         List<String> rows = new ArrayList<>();

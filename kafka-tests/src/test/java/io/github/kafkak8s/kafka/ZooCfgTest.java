@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** ZooKeeper makes of each zoo.cfg of the goldens, and of the id that start.sh writes, one server of a majority quorum. */
+/** ZooKeeper reads each golden zoo.cfg, with the id that start.sh writes, as one server of a majority quorum. */
 class ZooCfgTest {
     private static final String FILE = "zoo.cfg";
     private static final String QUORUM = "org.apache.zookeeper.server.quorum.";
@@ -88,7 +88,7 @@ class ZooCfgTest {
         }
     }
 
-    /** ZooKeeper makes every key that is no field of its configuration a system property, and reads those it knows. */
+    /** The keys that ZooKeeper does not know. ZooKeeper turns each key that is not a field of its configuration into a system property. */
     private static List<String> unknown(Set<String> before) {
         Set<String> aboutTls = aboutTls();
         return System.getProperties().stringPropertyNames().stream()
@@ -98,7 +98,7 @@ class ZooCfgTest {
                 .toList();
     }
 
-    /** The names that ZooKeeper's own classes give. */
+    /** The names of the TLS system properties, from ZooKeeper's own classes. */
     private static Set<String> aboutTls() {
         Set<String> names = new HashSet<>();
         for (String type : List.of("ClientX509Util", "QuorumX509Util")) {

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What alerts and panels say of a broker is true where a controller runs in the same process. */
+/** The broker metrics in alerts and panels are correct when a controller runs in the same process. */
 @Tag("thorough")
 class CombinedNodeMetricsTest {
     private static final Pattern METRIC = Pattern.compile("[a-z_0-9]+(?=\\{)");
@@ -90,7 +90,7 @@ class CombinedNodeMetricsTest {
         return series.stream().map(line -> line.split("[{ ]", 2)[0]).collect(Collectors.toSet());
     }
 
-    /** For how much of the time request handlers are idle, by the name of the metric, while clients ask for more than the broker can do. */
+    /** The share of time that request handlers are idle, by metric name, while clients overload the broker. */
     private static Map<String, Double> whileBusy(String address) throws JMException, InterruptedException {
         ExecutorService clients = Executors.newCachedThreadPool();
         try {
@@ -118,13 +118,13 @@ class CombinedNodeMetricsTest {
                 admin.listTopics().names().get();
             }
         } catch (InterruptedException | ExecutionException e) {
-            // The test has its figures.
+            // The measurement is over.
         } finally {
             admin.close(Duration.ZERO);
         }
     }
 
-    /** Kafka's meters count the idle time of a pool; the exporter reads their rate, which needs minutes to follow. */
+    /** The idle time of each pool, from Kafka's meters. The exporter reads the meters' rate, which takes minutes to catch up. */
     private static Map<String, Long> idleNanos() throws JMException {
         MBeanServer beans = ManagementFactory.getPlatformMBeanServer();
         Map<String, Long> counts = new TreeMap<>();

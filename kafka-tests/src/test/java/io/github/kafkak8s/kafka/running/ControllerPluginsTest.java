@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Dedicated controllers, where brokers have plugins that no jar of the controllers contains. */
+/** Dedicated controllers in a cluster whose brokers have plugins that the controllers' jars do not contain. */
 class ControllerPluginsTest {
     private static final String MISSING = "com.example.Missing";
 
@@ -43,7 +43,7 @@ class ControllerPluginsTest {
                 .isEmpty();
     }
 
-    /** Otherwise the rules would refuse what works. */
+    /** If controllers started without these plugins, the rules would reject a description that works. */
     @ParameterizedTest
     @MethodSource("neededKeys")
     void doNotStartWithoutTheirOwnPlugins(String key) throws IOException, InterruptedException {
@@ -57,7 +57,7 @@ class ControllerPluginsTest {
                 .toList();
     }
 
-    /** Those that a cluster without TLS can have. */
+    /** The plugin keys that a cluster without TLS can set. */
     private static List<String> keys() {
         return KafkaJars.keys().keySet().stream()
                 .filter(key -> key.matches(PluginRules.KEYS) && !key.matches("(ssl|sasl)[.].*"))

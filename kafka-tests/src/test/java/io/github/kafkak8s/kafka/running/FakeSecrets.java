@@ -14,14 +14,14 @@ import java.util.Base64;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The part of the Kubernetes API that a Role for {@code get} and {@code patch} of Secrets opens. */
+/** A fake of the part of the Kubernetes API that a Role with {@code get} and {@code patch} on Secrets allows. */
 final class FakeSecrets implements AutoCloseable {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String PATH = "/api/v1/namespaces/kafka/secrets/";
 
     private final HttpServer server;
     private final Map<String, ObjectNode> secrets = new TreeMap<>();
-    /** Written by somebody else between the next read and the next write. */
+    /** A change that somebody else makes between the next read and the next write. */
     private Runnable meanwhile = () -> {};
 
     FakeSecrets() throws IOException {
@@ -40,7 +40,7 @@ final class FakeSecrets implements AutoCloseable {
         secrets.put(name, secret);
     }
 
-    /** As a cluster's description renders it. */
+    /** Creates a Secret with the instance label, as a cluster's manifests do. */
     synchronized void createFor(String cluster, String name) {
         create(name);
         secrets.get(name).withObject("/metadata/labels").put("app.kubernetes.io/instance", cluster);

@@ -23,7 +23,7 @@ import org.apache.kafka.clients.admin.UpdateFeaturesOptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What people are told to run after an upgrade is what Kafka itself has, and does no harm if it runs twice. */
+/** The feature levels that users are told to set after an upgrade match Kafka's own levels, and setting them twice does no harm. */
 class FeatureLevelsTest {
     @TempDir
     private Path folder;

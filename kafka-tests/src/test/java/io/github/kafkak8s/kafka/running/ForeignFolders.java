@@ -10,20 +10,20 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** What another version of Kafka left behind. Only one is on the class path, so an archive keeps it. */
+/** The data folders that other versions of Kafka left behind. Only one version is on the class path, so archives keep these folders. */
 final class ForeignFolders {
     private static final Path ARCHIVES = Samples.root().resolve("kafka-tests/src/test/resources/old-folders");
 
     private ForeignFolders() {}
 
-    /** Puts the folders of a version below another folder. */
+    /** Extracts the folders of a version into another folder. */
     static void read(String version, Path claims) throws IOException {
         try (FileSystem archive = open(version)) {
             copy(archive.getPath("/"), claims);
         }
     }
 
-    /** Keeps folders for the tests of other versions. */
+    /** Archives folders for the tests of other versions. */
     static void write(String version, Path claims) throws IOException {
         Files.deleteIfExists(archive(version));
         try (FileSystem archive = open(version)) {
@@ -31,7 +31,7 @@ final class ForeignFolders {
         }
     }
 
-    /** Copies a folder with all that is in it. */
+    /** Copies a folder recursively. */
     static void copy(Path from, Path to) throws IOException {
         try (Stream<Path> files = Files.walk(from)) {
             for (Path file : files.toList()) {

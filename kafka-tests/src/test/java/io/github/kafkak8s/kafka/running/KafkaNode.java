@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** A pod of Kafka as a server in this JVM: what its start.sh does, then Kafka's own storage tool and server. */
+/** A Kafka pod as a server in this JVM. Runs the pod's start.sh, then Kafka's own storage tool and server. */
 final class KafkaNode implements Node {
     /** Settings with which many nodes fit into one JVM. */
     static final Map<String, String> SMALL = Map.of(
@@ -35,7 +35,7 @@ final class KafkaNode implements Node {
         this.server = KafkaServers.of(settings);
     }
 
-    /** Formats its volumes as its start.sh asks for. */
+    /** Creates a node, and formats its volumes with the arguments from its start.sh. */
     static KafkaNode prepare(
             PodFiles files,
             String pod,
@@ -49,7 +49,7 @@ final class KafkaNode implements Node {
         if (start.exitCode() != 0) {
             throw new IllegalStateException(start.output().strip());
         }
-        // This JVM stands for those of all pods.
+        // This JVM stands in for the JVMs of all pods.
         Stream.of(start.server().environment().getOrDefault("KAFKA_OPTS", "").split(" "))
                 .filter(option -> option.startsWith("-Dorg.apache.kafka."))
                 .map(option -> option.substring(2).split("=", 2))
@@ -98,7 +98,7 @@ final class KafkaNode implements Node {
         return Integer.parseInt(settings.getOrDefault("node.id", settings.get("broker.id")));
     }
 
-    /** Where clients find it. */
+    /** The address of the node's client listener. */
     String address() {
         return address("CLIENT");
     }

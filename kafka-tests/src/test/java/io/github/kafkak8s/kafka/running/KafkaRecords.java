@@ -13,14 +13,14 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Records, written and read with Kafka's own clients. */
+/** Writes and reads records with Kafka's own clients. */
 final class KafkaRecords {
     private static final String CLIENTS = "org.apache.kafka.clients.";
     private static final String TEXT = "org.apache.kafka.common.serialization.String";
-    /** The most that a broker has here; Kafka puts a new partition where there are fewest. */
+    /** The most disks that a broker has in these tests. Kafka puts a new partition on the disk with the fewest partitions. */
     private static final int DISKS = 2;
 
-    /** In each partition. */
+    /** The number of records in each partition. */
     private static final int RECORDS = 5;
 
     private final Properties settings = new Properties();
@@ -48,7 +48,7 @@ final class KafkaRecords {
                 TEXT + "Deserializer"));
     }
 
-    /** Makes a topic that is on all disks of all brokers, without copies, so that every loss shows; and fills it. */
+    /** Creates and fills a topic on all disks of all brokers. The replication factor is 1, so that every loss shows. */
     void write(String topic, List<Integer> brokers) throws Exception {
         Map<Integer, List<Integer>> replicas = new TreeMap<>();
         int partitions = brokers.size() * DISKS;
@@ -72,7 +72,7 @@ final class KafkaRecords {
         }
     }
 
-    /** Whether a topic has all that {@link #write} wrote. */
+    /** Whether a topic has all the records that {@link #write} wrote. */
     boolean areComplete(String topic, int brokers) throws Exception {
         int partitions = brokers * DISKS;
         List<Object> all = new ArrayList<>();
@@ -89,15 +89,15 @@ final class KafkaRecords {
                 found += (int) Reflection.call(Reflection.call(consumer, "poll", Duration.ofMillis(200)), "count");
             }
         } finally {
-            // By itself it says goodbye for half a minute to brokers that are away.
+            // Without a timeout, close waits half a minute for brokers that are down.
             Reflection.call(consumer, "close", Duration.ZERO);
         }
         return found == partitions * RECORDS;
     }
 
     /**
-     * Whether the controllers know the topic: brokers go on with what they knew. With ZooKeeper they serve before their
-     * controller has told them.
+     * Whether the controllers know the topic. Brokers may have stale metadata, and with ZooKeeper they serve before the controller updates
+     * them.
      */
     boolean isKnown(String topic) throws Exception {
         Object again = Reflection.construct(CLIENTS + "admin.NewTopic", topic, Optional.empty(), Optional.empty());

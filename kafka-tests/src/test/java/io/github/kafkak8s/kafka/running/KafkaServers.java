@@ -13,7 +13,7 @@ final class KafkaServers {
 
     private KafkaServers() {}
 
-    /** Not yet started. */
+    /** Creates a server without starting it. */
     static Object of(Map<String, String> settings) {
         Properties properties = new Properties();
         properties.putAll(settings);
@@ -26,7 +26,7 @@ final class KafkaServers {
         return Reflection.construct(SERVER + "KafkaServer", config, time, noPrefix, false);
     }
 
-    /** Lets servers that would end the JVM say so instead. */
+    /** Makes servers report an exit and throw, instead of ending the JVM. */
     static void keepRunning(Consumer<String> ends) {
         String exit = exit();
         Class<?> type = Reflection.type(exit + "$Procedure");
@@ -40,7 +40,7 @@ final class KafkaServers {
         Reflection.callStatic(exit, "setHaltProcedure", procedure);
     }
 
-    /** Kafka 4.4 has it in another package. */
+    /** The name of Kafka's Exit class, which Kafka 4.4 has in another package. */
     private static String exit() {
         String older = UTILS + "Exit";
         return KafkaServers.class.getResource("/" + older.replace('.', '/') + ".class") == null

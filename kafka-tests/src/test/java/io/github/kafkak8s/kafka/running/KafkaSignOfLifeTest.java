@@ -11,7 +11,7 @@ import javax.management.ObjectName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Kafka answers the probe at each kind of listener, and does not take it for somebody who failed to log in. */
+/** Kafka answers the probe on each kind of listener, and does not count the probe as a failed login. */
 class KafkaSignOfLifeTest {
     @Test
     void kafkaAnswersWithoutALogin(@TempDir Path folder) throws Exception {

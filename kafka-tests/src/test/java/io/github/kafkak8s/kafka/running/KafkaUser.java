@@ -31,7 +31,7 @@ import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
-/** What somebody may do who has a certain client.properties. Each method returns "done", or the name of Kafka's error. */
+/** Tries operations with a given client.properties. Each attempt returns "done", or the name of Kafka's error. */
 final class KafkaUser {
     private final Properties settings = new Properties();
 
@@ -40,7 +40,7 @@ final class KafkaUser {
         settings.put("default.api.timeout.ms", Patience.EXPECTED.millis());
     }
 
-    /** Without a login. */
+    /** A user without a login. */
     static KafkaUser at(String bootstrap) throws IOException {
         return new KafkaUser("bootstrap.servers=" + bootstrap);
     }
@@ -49,7 +49,7 @@ final class KafkaUser {
         return writes(topic, List.of("value"));
     }
 
-    /** All in partition 0. */
+    /** Writes all values to partition 0. */
     String writes(String topic, List<String> values) {
         return attempt(() -> {
             try (var producer = producer(Map.of())) {
@@ -99,7 +99,7 @@ final class KafkaUser {
                 .get());
     }
 
-    /** Asks what everybody may ask who has logged in. */
+    /** Sends a request that every authenticated user may send. */
     String logsIn() {
         return attempt(() -> {
             try (Admin admin = Admin.create(settings)) {
@@ -134,7 +134,7 @@ final class KafkaUser {
                 new AccessControlEntry("User:" + user, "*", AclOperation.READ, AclPermissionType.ALLOW)));
     }
 
-    /** An ACL that needs most options of Kafka's command. */
+    /** Creates an ACL whose removal needs most options of kafka-acls. */
     void denyDescribeConfigs(String user, String host, String prefix) {
         create(new AclBinding(
                 new ResourcePattern(ResourceType.TOPIC, prefix, PatternType.PREFIXED),
@@ -145,7 +145,7 @@ final class KafkaUser {
         admin(admin -> admin.createAcls(List.of(acl)).all().get());
     }
 
-    /** A broker applies what the controller has written some moments later, in the same order. */
+    /** Waits until the broker has caught up. A broker applies the controller's changes a moment later, in the same order. */
     void waitForBroker() {
         String last = "last-" + System.nanoTime();
         allowRead(last, "none");
@@ -154,7 +154,7 @@ final class KafkaUser {
         }
     }
 
-    /** As "user operation type name". */
+    /** All ACLs, each as "user operation type name". */
     List<String> acls() {
         List<String> acls = new ArrayList<>();
         admin(admin -> admin.describeAcls(AclBindingFilter.ANY)
@@ -170,7 +170,7 @@ final class KafkaUser {
         return acls;
     }
 
-    /** Those that ACLs let the user see. */
+    /** The topics that the ACLs let the user see. */
     List<String> topics() {
         List<String> topics = new ArrayList<>();
         admin(admin -> topics.addAll(admin.listTopics().names().get()));

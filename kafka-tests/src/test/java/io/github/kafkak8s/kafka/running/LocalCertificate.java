@@ -10,24 +10,24 @@ import java.security.KeyStore;
 import java.util.Base64;
 
 /**
- * A certificate for this machine that is its own CA, as PEM.
+ * A self-signed certificate for this machine, as PEM.
  *
  * @param chain the certificate
  * @param key its private key
  */
 record LocalCertificate(String chain, String key) {
-    /** Of the store. */
+    /** The password of the key store. */
     static final String PASSWORD = "changeit";
 
     private static final String ALIAS = "broker";
 
-    /** Makes one, and a store with it. */
+    /** Generates a certificate, and a key store that contains it. */
     static LocalCertificate generate(Path store, String subject)
             throws IOException, InterruptedException, GeneralSecurityException {
         return generate(store, subject, "dns:localhost");
     }
 
-    /** @param hosts as keytool takes them */
+    /** @param hosts the subject alternative names, in keytool's notation */
     static LocalCertificate generate(Path store, String subject, String hosts)
             throws IOException, InterruptedException, GeneralSecurityException {
         Process keytool = new ProcessBuilder(

@@ -22,13 +22,13 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** All pods of a description as servers in this JVM. Each finds its claims by name, as in Kubernetes. */
+/** All pods of a description as servers in this JVM. Each pod finds its claims by name, as in Kubernetes. */
 final class LocalCluster implements AutoCloseable {
     private final List<Node> nodes = new ArrayList<>();
     private final List<String> complaints = new CopyOnWriteArrayList<>();
     private final ExecutorService threads = Executors.newCachedThreadPool();
 
-    /** Longer than a broker waits for its controller, so that Kafka gives its own reason first. */
+    /** The timeout for a start. It is longer than a broker waits for its controller, so that Kafka reports its own reason first. */
     private final long seconds;
 
     private LocalCluster(Patience patience) {
@@ -37,7 +37,7 @@ final class LocalCluster implements AutoCloseable {
     }
 
     /**
-     * Starts them at the same time, ZooKeeper first, and waits until each runs or has said why not.
+     * Starts ZooKeeper, then all Kafka nodes at the same time, and waits until each node runs or has failed.
      *
      * @param claims a folder with a folder for each claim
      */
@@ -46,9 +46,9 @@ final class LocalCluster implements AutoCloseable {
     }
 
     /**
-     * The same with files that others make.
+     * Starts the pods with additional files that other tools would provide.
      *
-     * @param given texts by their paths in the containers
+     * @param given the contents of the files, by their paths in the containers
      */
     static LocalCluster start(KafkaCluster description, Path claims, Map<String, String> given)
             throws IOException, InterruptedException {
@@ -87,7 +87,7 @@ final class LocalCluster implements AutoCloseable {
         return cluster;
     }
 
-    /** What nodes said that do not run. */
+    /** The errors of the nodes that do not run. */
     List<String> complaints() {
         return List.copyOf(complaints);
     }
@@ -100,7 +100,7 @@ final class LocalCluster implements AutoCloseable {
                 .toList();
     }
 
-    /** Brokers first, which need the others to leave. */
+    /** Stops the brokers first, because they need the other nodes to shut down. */
     @Override
     public void close() {
         List<KafkaNode> brokers = brokers();
@@ -146,7 +146,7 @@ final class LocalCluster implements AutoCloseable {
                 }));
     }
 
-    /** What is no claim is new with each pod. */
+    /** The folders of a pod's claims, by mount path. All other volumes start empty with each pod. */
     private static Map<String, Path> volumes(PodSet podSet, int ordinal, Path claims) throws IOException {
         Map<String, Path> volumes = new TreeMap<>();
         for (DataVolume volume : DataVolume.of(podSet)) {

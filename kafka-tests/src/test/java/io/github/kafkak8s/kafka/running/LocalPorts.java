@@ -9,9 +9,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Ports of this machine that stand for those of pods. */
+/** Ports of this machine that stand in for the ports of pods. */
 final class LocalPorts {
-    /** Up to two ports of a pod, by its DNS name. */
+    /** Matches the DNS name of a pod with one or two ports. */
     private static final Pattern ADDRESS =
             Pattern.compile("([a-z0-9-]+)(?:\\.[a-z0-9-]+)+\\.svc\\.[a-z.]+:(\\d+)(?::(\\d+))?");
 
@@ -31,7 +31,7 @@ final class LocalPorts {
         return ports.computeIfAbsent(pod + ":" + port, key -> free()).toString();
     }
 
-    /** Below those that systems give to connections: one of these could take the port before the server does. */
+    /** A free port below the ephemeral range, where an outgoing connection could take the port before the server does. */
     private int free() {
         return new Random()
                 .ints(10_000, 32_000)

@@ -59,7 +59,7 @@ class MirrorMakerTest {
         old.allow(USER, "GROUP", "*", "DESCRIBE");
         old.allow(USER, "CLUSTER", "kafka-cluster", "DESCRIBE");
         old.allow("shop", "TOPIC", "orders", "READ", "WRITE");
-        // In a rendered cluster, this certificate is that of a super user.
+        // In a rendered cluster, this certificate belongs to a super user.
         copy.allow("CN=broker", "TOPIC", "*", "ALL");
         copy.allow("CN=broker", "GROUP", "*", "ALL");
         copy.allow("CN=broker", "CLUSTER", "kafka-cluster", "ALL");
@@ -179,7 +179,7 @@ class MirrorMakerTest {
 
         old.commit("connect-sink", "orders", 50);
         assertThat(status()).contains("Groups that would skip records in the new cluster: connect-sink (orders).");
-        // As the message says, once MirrorMaker has seen the new offset.
+        // Follow the message's advice, once MirrorMaker has seen the new offset.
         while (!status().endsWith("exit code 0")) {
             if (status().contains("would skip records in the new cluster")) {
                 copy.deleteGroup("connect-sink");
@@ -311,7 +311,7 @@ class MirrorMakerTest {
         return compare(command, MirrorMaker.from(from), patience);
     }
 
-    /** In this JVM, which is faster than the script, and without a password. */
+    /** Runs the comparison in this JVM, which is faster than the script, and without a password. */
     private static String compare(String command, MirrorMaker mirror, Duration patience)
             throws IOException, InterruptedException {
         ByteArrayOutputStream output = new ByteArrayOutputStream();

@@ -11,11 +11,11 @@ import java.nio.file.Path;
 import java.util.Base64;
 import java.util.Map;
 
-/** A folder that stands for MirrorMaker's container: the rendered files, and a kafka-run-class with the libraries of this JVM. */
+/** A folder that stands in for MirrorMaker's container: the rendered files, and a kafka-run-class with the libraries of this JVM. */
 final class MirrorShell {
     private final Path root;
 
-    /** @param target stands for the brokers of the description */
+    /** @param target the address that replaces the brokers of the description */
     MirrorShell(Path root, KafkaCluster cluster, String target) throws IOException {
         this.root = root;
         for (Map.Entry<String, String> file : CompanionPods.files(
@@ -30,7 +30,7 @@ final class MirrorShell {
         Files.write(
                 root.resolve("etc/kafka-k8s/mirror.jar"), Base64.getDecoder().decode(ProgramJar.MIRROR.base64()));
         String libraries = System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
-        // Little compiling, so that MirrorMaker starts soon.
+        // Limit JIT compilation, so that MirrorMaker starts quickly.
         file("opt/kafka/bin/kafka-run-class.sh", """
                 #!/bin/sh
                 exec '%s/bin/java' -XX:TieredStopAtLevel=1 $KAFKA_HEAP_OPTS $KAFKA_LOG4J_OPTS -cp "${CLASSPATH:-}":'%s' "$@"
@@ -50,7 +50,7 @@ final class MirrorShell {
     }
 
     Process start(String command, String password) throws IOException {
-        // Through a file, because Java encodes variables by the locale.
+        // The password is passed in a file, because Java encodes environment variables according to the locale.
         Path secret = file("password-" + command, password + ".");
         return new ProcessBuilder(
                         "sh",
@@ -64,13 +64,13 @@ final class MirrorShell {
                 .start();
     }
 
-    /** What a command has printed, without what this class path adds. */
+    /** The output of a command, without the SLF4J warnings that this class path causes. */
     String output(String command) throws IOException {
         return Files.readString(root.resolve(command + ".log"), StandardCharsets.UTF_8)
                 .replaceAll("(?m)^SLF4J.*\n", "");
     }
 
-    /** Returns the output, and the exit code at the end. */
+    /** Runs a command, and returns its output followed by its exit code. */
     String run(String command, String password) throws IOException, InterruptedException {
         Process process = start(command, password);
         try {

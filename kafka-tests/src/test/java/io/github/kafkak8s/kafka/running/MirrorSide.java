@@ -31,7 +31,7 @@ import org.apache.kafka.common.serialization.StringSerializer;
 
 /**
  * The super user of one of MirrorMaker's two clusters. It uses the first partition of each topic. Tests are also loaded where Kafka's
- * clients are missing, so only this class names them.
+ * clients are missing, so only this class refers to the clients.
  */
 final class MirrorSide implements AutoCloseable {
     private final String bootstrap;

@@ -4,7 +4,7 @@ package io.github.kafkak8s.kafka.running;
 interface Node {
     String name();
 
-    /** Returns when it serves, and throws what keeps it from that. */
+    /** Starts the server, and returns when it serves. Throws if the start fails. */
     void start();
 
     void stop();

@@ -32,12 +32,12 @@ final class OAuthServer implements AutoCloseable {
         server.start();
     }
 
-    /** Where brokers load the keys. */
+    /** The URL from which brokers load the signing keys. */
     String certs() {
         return url("/certs");
     }
 
-    /** Where clients get tokens. */
+    /** The URL from which clients get tokens. */
     String token() {
         return url("/token");
     }

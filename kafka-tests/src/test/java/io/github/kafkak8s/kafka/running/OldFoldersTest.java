@@ -23,10 +23,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Kafka makes of each change in the catalogue what that says. All take minutes. {@code mvn verify} tries one change of a single
- * broker without controllers of its own, and {@code mvn verify -Pthorough} tries all changes of such brokers.
- * {@code -Dchanges=.*} is a pattern of the names of other changes. {@code ChangeSafetyTest} judges more changes in each build,
- * without Kafka.
+ * Kafka reacts to each change in the catalogue as the catalogue predicts. Trying all changes takes minutes. {@code mvn verify} tries one
+ * change of a single broker without dedicated controllers, and {@code mvn verify -Pthorough} tries all changes of such brokers. {@code
+ * -Dchanges=.*} selects other changes by a pattern of their names. {@code ChangeSafetyTest} judges more changes in each build, without
+ * Kafka.
  */
 class OldFoldersTest {
     private static final KafkaVersion VERSION = KafkaVersion.of(KafkaJars.version());
@@ -43,7 +43,7 @@ class OldFoldersTest {
         restart = new Restart(folder);
     }
 
-    /** With the version on the class path, unless it is the version that changes. */
+    /** The changes to try. They use the version on the class path, unless the version itself changes. */
     static List<Change> changes() {
         List<Change> changes = new ArrayList<>();
         for (Change change : Catalogue.all()) {
@@ -62,7 +62,7 @@ class OldFoldersTest {
                         change.advice()));
             }
         }
-        // Kafka that does not start takes long to say so.
+        // The changes are sorted by outcome, because Kafka takes long to report a failed start.
         changes.sort(Comparator.comparing(Change::fate));
         return System.getProperty("changes") == null ? Thorough.some(changes) : changes;
     }
@@ -72,7 +72,7 @@ class OldFoldersTest {
     void kafkaStartsOnTheOldFolders(Change change) throws Exception {
         List<String> said = new ArrayList<>();
         Fate fate = restart.fate(change, said);
-        // Which of two majorities decides first is chance: records that can be lost are lost in one of a few tries.
+        // Chance decides which of two majorities wins. Records that can be lost are lost within a few tries.
         for (int more = 0; more < MORE_TRIES && fate == Fate.KEPT && change.fate() == Fate.LOST; more++) {
             fate = restart.fate(change, said);
         }
@@ -80,7 +80,7 @@ class OldFoldersTest {
         assertThat(fate).as("%s: %s", change, said).isEqualTo(change.fate());
     }
 
-    /** With {@code -Dchanges.refresh}, keeps the folders of this version for the tests of others. */
+    /** With {@code -Dchanges.refresh}, archives the folders of this version for the tests of other versions. */
     @Test
     void thereAreFoldersOfEachVersionThatChanges() throws Exception {
         if (System.getProperty("changes.refresh") != null) {
@@ -100,7 +100,7 @@ class OldFoldersTest {
                 : change.name().matches(names);
     }
 
-    /** Of controllers that stay as they are, one will do. */
+    /** Reduces dedicated controllers to one if the change does not affect them. */
     private static KafkaCluster light(KafkaCluster cluster, KafkaCluster other) {
         return cluster.coordination() instanceof KRaft.Dedicated
                         && cluster.coordination().equals(other.coordination())

@@ -135,7 +135,7 @@ class PasswordLoginTest {
         }
     }
 
-    /** What certificates.sh does after a renewal, where the cluster itself has no certificates. */
+    /** Repeats the steps of certificates.sh after a renewal, in a cluster where only a listener has certificates. */
     @Test
     void aListenerTakesItsRenewedCertificate() throws IOException, InterruptedException, GeneralSecurityException {
         KafkaCluster cluster = cluster(1)

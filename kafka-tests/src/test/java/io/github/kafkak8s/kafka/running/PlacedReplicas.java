@@ -14,7 +14,7 @@ import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.config.ConfigResource;
 
-/** Where a running Kafka has its replicas. */
+/** Reads where a running Kafka has placed its replicas. */
 final class PlacedReplicas implements AutoCloseable {
     private final Admin admin;
 
@@ -42,7 +42,7 @@ final class PlacedReplicas implements AutoCloseable {
                 .get(0);
     }
 
-    /** A topic's {@code min.insync.replicas}, e.g. {@code 2}, or {@code default 2} if it is that of the brokers. */
+    /** A topic's {@code min.insync.replicas}, e.g. {@code 2}, or {@code default 2} if the topic uses the brokers' default. */
     String minimum(String topic) throws ExecutionException, InterruptedException {
         ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
         ConfigEntry entry = admin.describeConfigs(List.of(resource))
@@ -53,7 +53,7 @@ final class PlacedReplicas implements AutoCloseable {
         return (entry.source() == ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG ? "" : "default ") + entry.value();
     }
 
-    /** How many each broker has. */
+    /** The number of replicas on each broker. */
     Map<Integer, Integer> byBroker() throws ExecutionException, InterruptedException {
         Map<Integer, Integer> replicas = new TreeMap<>();
         for (TopicDescription topic : admin.describeTopics(

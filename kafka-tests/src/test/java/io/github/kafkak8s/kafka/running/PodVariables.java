@@ -4,7 +4,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.kafka.common.config.provider.EnvVarConfigProvider;
 
-/** Kafka's own provider with the variables that start.sh gives to servers, since a JVM cannot change its own environment. */
+/** Kafka's own config provider, fed with the variables that start.sh gives to servers, since a JVM cannot change its own environment. */
 public final class PodVariables extends EnvVarConfigProvider {
     private static final Map<String, String> VARIABLES = new ConcurrentHashMap<>();
 
@@ -12,7 +12,7 @@ public final class PodVariables extends EnvVarConfigProvider {
         super(VARIABLES);
     }
 
-    /** Properties that read these variables, and those of the pods that started before. */
+    /** Rewrites properties to use this provider, which then has these variables and the variables of all earlier pods. */
     static String with(Map<String, String> variables, String properties) {
         VARIABLES.putAll(variables);
         return properties.replace(EnvVarConfigProvider.class.getName(), PodVariables.class.getName());

@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.FutureTask;
 
-/** A description as its Job finds it in its pod. */
+/** The files and variables that the provisioning Job finds in its pod, and a way to run the Job on them. */
 final class Provisioning {
     private final Path folder;
     private final URI api;
@@ -31,7 +31,7 @@ final class Provisioning {
         Files.writeString(folder.resolve("token"), "token\n");
         Files.writeString(folder.resolve("namespace"), "kafka");
         for (String kind : new String[] {"topics", "applications"}) {
-            // As the kubelet mounts a ConfigMap.
+            // The kubelet adds this folder when it mounts a ConfigMap.
             Files.createDirectories(folder.resolve(kind).resolve("..data"));
             environment.put(kind.toUpperCase(Locale.ROOT), folder.resolve(kind).toString());
         }
@@ -66,13 +66,13 @@ final class Provisioning {
         return Files.writeString(folder.resolve(name), text);
     }
 
-    /** Waits with this after each run. */
+    /** Sets an action that waits after each run. */
     Provisioning afterwards(Runnable waiting) {
         afterwards = waiting;
         return this;
     }
 
-    /** Returns what it writes, and its exit code at the end. */
+    /** Runs the Job, and returns its output followed by its exit code. */
     String run(String command) throws InterruptedException {
         ByteArrayOutputStream output = new ByteArrayOutputStream();
         int exitCode = Provisioner.run(

@@ -17,7 +17,7 @@ import java.util.concurrent.ExecutionException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Replicas of real brokers go where the description wants them. */
+/** Replicas on real brokers move to match the description. */
 class RebalancingTest {
     @TempDir
     private Path folder;

@@ -108,7 +108,7 @@ class ReplicationFactorTest {
                                 .offset())
                         .isEqualTo(41);
 
-                // As after a manual reassignment, nothing is left to move, but the minimum is still the old one.
+                // As after a manual reassignment, nothing is left to move, but the minimum still has its old value.
                 described.topic("orders", "replication.factor=2", MINIMUM + "=2");
                 assertThat(described.run("rebalance")).contains("topic orders: " + MINIMUM + " 1 -> 2", "exit code 0");
             }

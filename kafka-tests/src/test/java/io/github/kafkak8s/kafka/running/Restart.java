@@ -13,10 +13,10 @@ import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
 
-/** Clusters that stop as they were described, and start as they are described now. */
+/** Stops a cluster under its old description, and starts it under its new description. */
 final class Restart {
     private static final String TOPIC = "orders";
-    /** Kubernetes restarts containers that end, and only then some show what they make of the old folders. */
+    /** The number of starts to try. Kubernetes restarts containers that exit, and some nodes react to old folders only after a restart. */
     private static final int STARTS = 3;
 
     private final Path folder;
@@ -27,9 +27,9 @@ final class Restart {
     }
 
     /**
-     * What becomes of the records.
+     * The outcome of a change for the records.
      *
-     * @param said gets what nodes say that do not start
+     * @param said collects the errors of the nodes that do not start
      */
     Fate fate(Change change, Collection<String> said) throws Exception {
         KafkaCluster before = change.before();

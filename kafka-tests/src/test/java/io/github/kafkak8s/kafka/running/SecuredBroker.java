@@ -72,7 +72,7 @@ final class SecuredBroker implements AutoCloseable {
         return address("clients");
     }
 
-    /** Where clients log in with a certificate; it takes only the broker's own one. */
+    /** The address where clients log in with a certificate. The listener accepts only the broker's own certificate. */
     String certified() {
         return address("certified");
     }
@@ -82,7 +82,7 @@ final class SecuredBroker implements AutoCloseable {
         return certificate.chain();
     }
 
-    /** Of the same certificate, as PEM. */
+    /** The private key of the broker's certificate, as PEM. */
     String key() {
         return certificate.key();
     }

@@ -115,7 +115,7 @@ class TemplatedAddressesTest {
                 .listeners(Listener.mutualTls("public", 9094).access(access));
     }
 
-    /** What cert-manager is asked for, as keytool takes it. Of the names, the pods of this test use only localhost. */
+    /** The hosts requested from cert-manager, in keytool's notation. The only DNS name that this test's pods use is localhost. */
     private static String requested(KafkaCluster cluster) {
         return TlsSecret.of(Layout.of(cluster)).get(0).hosts().stream()
                 .filter(TlsSecret::isIpAddress)
@@ -137,7 +137,7 @@ class TemplatedAddressesTest {
         return balancers.get(0).getLocalPort();
     }
 
-    /** Does what a load balancer does. */
+    /** Forwards connections to a broker, as a load balancer does. */
     private void forward(ServerSocket balancer, KafkaNode broker) {
         int port = Integer.parseInt(broker.setting("listeners").replaceFirst(".*PUBLIC://localhost:([0-9]+).*", "$1"));
         untilClosed(() -> {

@@ -20,8 +20,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The clients with which end-to-end tests count records while brokers stop and start. Only these tests use the clients, so
- * it is enough to run this test before them.
+ * The clients with which end-to-end tests count records while brokers stop and start. Only those tests use the clients, so it is enough to
+ * run this test before the end-to-end tests.
  */
 @Tag("thorough")
 class TestClientTest {

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Brokers with a plugin for remote storage, and nothing about Kafka's own list of remote segments. */
+/** Brokers with a plugin for remote storage, and with no further setup of Kafka's topic for the metadata of remote segments. */
 @Tag("thorough")
 class TieredStorageTest {
     private static final String SECRET = "/etc/kafka-tls/" + TlsSecret.CLUSTER + "/";
@@ -32,7 +32,7 @@ class TieredStorageTest {
         movesSegments(cluster(), "", Map.of());
     }
 
-    /** Kafka then needs half a minute to stop. */
+    /** With TLS, Kafka needs half a minute to stop. */
     @Test
     void movesSegmentsWithTls() throws IOException, InterruptedException, GeneralSecurityException {
         KafkaCluster cluster = cluster()
@@ -77,7 +77,7 @@ class TieredStorageTest {
     }
 
     private KafkaCluster cluster() throws IOException {
-        // In the files of a pod, /tmp would be its own.
+        // The prefix "/." keeps these paths from being mapped to the pod's own /tmp.
         String classes = "/." + RemoteFolder.compile(Files.createDirectories(folder.resolve("plugin")));
         String remote = "/." + Files.createDirectories(remote());
         return KafkaCluster.named("tiered")

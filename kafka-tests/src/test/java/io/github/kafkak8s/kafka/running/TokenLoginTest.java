@@ -21,7 +21,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Clients log in with tokens, and with the properties that come with the manifests. Each line of Kafka has other classes for it. */
+/**
+ * Clients log in with tokens, using the properties that come with the manifests. The login classes differ between release lines of Kafka.
+ */
 @Tag("thorough")
 class TokenLoginTest {
     private static final String ALLOWED_URLS = "org.apache.kafka.sasl.oauthbearer.allowed.urls";
@@ -49,7 +51,7 @@ class TokenLoginTest {
                     SECRET + "ca.crt", certificate.chain());
             try (LocalCluster running = LocalCluster.start(cluster, claims, secret)) {
                 assertThat(running.complaints()).isEmpty();
-                // The brokers allow only what they need, and clients share their JVM.
+                // The brokers allow only the URL that they need, but here the clients share the brokers' JVM.
                 assertThat(System.getProperty(ALLOWED_URLS)).isEqualTo(issuer.certs());
                 System.setProperty(ALLOWED_URLS, issuer.certs() + "," + issuer.token());
                 String properties = Generator.manifests(cluster)
@@ -86,7 +88,7 @@ class TokenLoginTest {
                                 .principalClaim("azp")));
     }
 
-    /** @param audience of the tokens: this issuer takes it for the secret of a client */
+    /** @param audience the audience of the tokens, which this issuer reads from the client's secret */
     private static KafkaUser user(String properties, String client, String audience) throws IOException {
         return new KafkaUser(properties.replace("CLIENT", client).replace("\"SECRET\"", "\"" + audience + "\""));
     }

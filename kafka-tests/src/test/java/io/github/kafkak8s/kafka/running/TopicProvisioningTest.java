@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Topics of a broker without logins; with ZooKeeper, if the version has that. Each test has topics of its own. */
+/** Topics of a broker without logins, with ZooKeeper if the version supports it. Each test has its own topics. */
 class TopicProvisioningTest {
     private static final URI NO_API = URI.create("http://localhost:1");
 
@@ -104,7 +104,7 @@ class TopicProvisioningTest {
                         exit code 1""");
     }
 
-    /** Whoever describes a topic that others made may forget what made it keep its records. */
+    /** A user who describes an existing topic may forget the settings that keep its records. */
     @Test
     void aMissingSettingDeletesNoRecords() throws IOException, InterruptedException {
         described()
@@ -191,7 +191,7 @@ class TopicProvisioningTest {
                 topic old: deleted
                 done: 1 topic and 0 applications are as described, 1 change
                 exit code 0""");
-        // At once, while ZooKeeper still deletes it.
+        // Create the topic again at once, while ZooKeeper is still deleting it.
         assertThat(described().topic("old").topic("foreign").run("apply")).isEqualTo("""
                 topic old: created
                 done: 2 topics and 0 applications are as described, 1 change

@@ -44,7 +44,7 @@ class UserProvisioningTest {
         broker.close();
     }
 
-    /** No user is left of another test. */
+    /** Removes the users that other tests have left. */
     @BeforeEach
     void removeAll() throws IOException, InterruptedException {
         described = new Provisioning(folder, broker.admin(), secrets.api()).afterwards(admin::waitForBroker);
@@ -103,7 +103,7 @@ class UserProvisioningTest {
         assertThat(billing.reads("salaries", "billing-1", "classic")).isEqualTo("TopicAuthorizationException");
     }
 
-    /** Their labels are equal, and each Job would point the application to its own cluster. */
+    /** Two clusters with the same name have equal labels, and each Job would point the application to its own cluster. */
     @Test
     void aSecretInAnotherNamespaceBelongsToOneCluster() throws IOException, InterruptedException {
         billing("consumes=orders", "cluster=shop", "namespace=kafka").run("apply");
@@ -153,7 +153,7 @@ class UserProvisioningTest {
         assertThat(billing.writes("invoices-2027")).isEqualTo("done");
     }
 
-    /** cert-manager renews it: clients read it where they mount their Secret. */
+    /** cert-manager renews the certificate, so clients read it from the path where they mount their Secret. */
     @Test
     void whoHasACertificateReadsItFromHisSecret() throws IOException, InterruptedException {
         Path mounted = Files.createDirectories(folder.resolve("mounted"));
