@@ -53,11 +53,14 @@ public final class Copy {
         if (value instanceof Collection<?> all) {
             all.forEach(each -> Objects.requireNonNull(each, () -> name + " contains null"));
         }
-        Map<String, Object> components = components(original);
-        components.put(name, value);
+        Shape shape = SHAPES.get(original.getClass());
+        Object[] components = new Object[shape.accessors.size()];
         try {
-            Constructor<?> constructor = SHAPES.get(original.getClass()).constructor;
-            return (R) constructor.newInstance(components.values().toArray());
+            for (int i = 0; i < components.length; i++) {
+                Method accessor = shape.accessors.get(i);
+                components[i] = accessor.getName().equals(name) ? value : accessor.invoke(original);
+            }
+            return (R) shape.constructor.newInstance(components);
         } catch (ReflectiveOperationException e) {
             throw e.getCause() instanceof RuntimeException refused ? refused : new IllegalStateException(e);
         }

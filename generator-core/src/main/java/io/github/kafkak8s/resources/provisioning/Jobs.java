@@ -48,12 +48,10 @@ public final class Jobs {
         String limits = CpuLimits.areNeeded(layout.cluster()) ? "limits" : "";
         String digest = Sha256.hex(Yaml.write(pod) + state + ProgramJar.PROVISIONER.sha256() + limits);
         meta.setName(meta.getName() + "-" + digest.substring(0, DIGEST));
-        return new JobBuilder()
-                .withMetadata(meta)
-                .withNewSpec()
-                .withTemplate(pod)
-                .endSpec()
-                .build();
+        Job job = new JobBuilder().withMetadata(meta).withNewSpec().endSpec().build();
+        // The builder would copy the whole pod.
+        job.getSpec().setTemplate(pod);
+        return job;
     }
 
     /** As a hook of Argo CD, a Job may be deleted after its work without being missed. */
