@@ -72,16 +72,19 @@ final class ChartDocuments {
      * Renders descriptions on all cores. Decorations are code of users, which may not expect other threads: only the calling thread
      * runs them, for one description after the other.
      */
-    void render(List<KafkaCluster> clusters) {
+    List<Map<String, List<Object>>> render(List<KafkaCluster> clusters) {
         IdentityHashMap<KafkaCluster, ResourceSet> added = new IdentityHashMap<>();
-        clusters.forEach(cluster -> added.put(cluster, resources.apply(cluster)));
+        clusters.stream()
+                .filter(cluster -> !documents.containsKey(cluster))
+                .forEach(cluster -> added.put(cluster, resources.apply(cluster)));
         added.entrySet().parallelStream()
                 .forEach(entry -> documents.put(
                         entry.getKey(), files(entry.getKey(), entry.getValue().objects())));
+        return clusters.stream().<Map<String, List<Object>>>map(documents::get).toList();
     }
 
     /** The documents by the name of their template. Other threads may ask only for descriptions that are rendered. */
-    SortedMap<String, List<Object>> of(KafkaCluster cluster) {
+    private SortedMap<String, List<Object>> of(KafkaCluster cluster) {
         if (!documents.containsKey(cluster)) {
             render(List.of(cluster));
         }

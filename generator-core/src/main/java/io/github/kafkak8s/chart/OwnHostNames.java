@@ -1,22 +1,43 @@
 package io.github.kafkak8s.chart;
 
-import io.github.kafkak8s.chart.template.TemplatePrinter;
+import io.github.kafkak8s.chart.template.Expression;
+import io.github.kafkak8s.chart.template.TemplateNode;
+import io.github.kafkak8s.chart.template.TemplateNode.Either;
+import io.github.kafkak8s.chart.template.TemplateNode.Fields;
+import io.github.kafkak8s.chart.template.TemplateNode.Member;
+import io.github.kafkak8s.chart.template.TemplateNode.One;
+import io.github.kafkak8s.chart.template.TemplateNode.Overridable;
+import io.github.kafkak8s.chart.template.TemplateNode.Verbatim;
 import io.github.kafkak8s.layout.Names;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.List;
 
 /** Lets values replace the annotation for newer ExternalDNS. Flux and Kustomize reject YAML that has a key twice. */
 final class OwnHostNames {
-    /** The annotation's line, if annotations from values follow in the same map. Groups: the indent, these values. */
-    private static final Pattern LINE = Pattern.compile("(?m)^( +)" + Pattern.quote(Names.NEWER_HOST_ANNOTATION)
-            + ": .*\n(?=(?:\\1.*\n)*?\\1" + Pattern.quote(TemplatePrinter.ENTRIES) + " (.*) }}$)");
-
     private OwnHostNames() {}
 
-    static String preferred(String prefix, String template) {
-        return LINE.matcher(template)
-                .replaceAll(line -> Matcher.quoteReplacement(line.group(1) + "{{- if not (hasKey (include \"" + prefix
-                        + ".entries\" " + line.group(2) + " | fromYaml) \""
-                        + Names.NEWER_HOST_ANNOTATION + "\") }}\n" + line.group() + line.group(1) + "{{- end }}\n"));
+    static TemplateNode preferred(TemplateNode template) {
+        return template.withMaps(OwnHostNames::inMap);
+    }
+
+    private static Fields inMap(Fields map) {
+        List<Expression> values = map.members().stream()
+                .filter(Verbatim.class::isInstance)
+                .map(member -> ((Verbatim) member).all())
+                .toList();
+        return values.isEmpty()
+                ? map
+                : new Fields(map.members().stream()
+                        .<Member>map(
+                                member -> member instanceof One one && Names.NEWER_HOST_ANNOTATION.equals(one.key())
+                                        ? one.with(overridable(one.node(), values))
+                                        : member)
+                        .toList());
+    }
+
+    private static TemplateNode overridable(TemplateNode host, List<Expression> values) {
+        return host instanceof Either either
+                ? new Either(
+                        either.condition(), overridable(either.then(), values), overridable(either.otherwise(), values))
+                : new Overridable(host, values);
     }
 }

@@ -15,17 +15,13 @@ final class OwnLogging {
         return cluster.pods(Copy.with(cluster.pods(), CommonPods.Settings::logConfiguration, Optional.empty()));
     }
 
-    /** The definition of a named template; if it is that of the logging configuration, the value replaces its text. */
-    static String replaceable(KafkaCluster cluster, String prefix, String name, String definition) {
-        if (!name.equals(prefix + ".files." + LoggingConfig.file(cluster))) {
-            return definition;
-        }
-        String generated = prefix + ".generatedLogConfiguration";
-        return definition.replace(name, generated) + """
+    /** Whether a named template is the logging configuration. */
+    static boolean isTemplate(KafkaCluster cluster, String prefix, String name) {
+        return name.equals(prefix + ".files." + LoggingConfig.file(cluster));
+    }
 
-                {{- define "%s" -}}
-                {{- include "%s.logConfiguration" . | default (include "%s" .) }}
-                {{- end }}
-                """.formatted(name, prefix, generated);
+    /** The body of that template, which yields the value, or else the template with the generated file. */
+    static String valueOr(String generated, String prefix) {
+        return "include \"%s.logConfiguration\" . | default (include \"%s\" .)".formatted(prefix, generated);
     }
 }

@@ -216,7 +216,7 @@ final class Alignment {
     }
 
     /** The leaves of an item by their path, in their order. Of a list, only the first item counts. */
-    private static Map<String, String> leaves(Object item) {
+    static Map<String, String> leaves(Object item) {
         Map<String, String> leaves = new LinkedHashMap<>();
         addLeaves("", item, leaves);
         return leaves;

@@ -1,149 +1,184 @@
 package io.github.kafkak8s.chart.discovery;
 
-import io.github.kafkak8s.chart.discovery.Derived.Use;
-import io.github.kafkak8s.chart.template.Condition;
-import io.github.kafkak8s.chart.template.Expression;
-import io.github.kafkak8s.chart.template.Point;
 import io.github.kafkak8s.chart.template.Raw;
 import io.github.kafkak8s.chart.template.TemplateNode;
-import io.github.kafkak8s.chart.template.TemplatePrinter;
 import io.github.kafkak8s.chart.template.Unexplained;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedMap;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
- * Makes Helm templates from what models render to: for every setting of a lens they render what the changed model does.
+ * Makes Helm templates from the documents of models: for every setting of a lens, the templates render the changed model's documents.
  * No place is named by hand, so a field that moves takes its slot with it. All cores take part; the result does not depend on
  * their number.
+ *
+ * <p>Each round explains the templates that are not proven yet, and adds the probes that these templates lack. Most templates are proven
+ * in the first round.
  *
  * @param <M> type of the model
  */
 public final class Discovery<M> {
-    private final List<String> probeNames;
-    private final List<Lens<M>> lenses;
-    private final List<M> models;
-    private final NamedValues namedValues;
-    private final Map<String, Object[]> named = new LinkedHashMap<>();
-    private final Map<String, String> definitions = new LinkedHashMap<>();
-    private final Scope scope;
+    /** A further round is needed only if the added probes have shown a new branch, or have not broken a tie. */
+    private static final int MOST_ROUNDS = 12;
+
+    private final Probes<M> probes;
+    private final Renderer<M> renderer;
+    private final Observations<M> observations;
+    private final Map<Part, TemplateNode> proven = new HashMap<>();
+    /** How many conditions the proven parts were checked against. */
+    private int conditions;
 
     /**
-     * Evaluates all expressions for all models.
+     * Renders models.
      *
-     * @param models those of the probes: {@link Probes#models}
-     * @param settings of the lenses, under which models are rendered
-     * @param named a template that is a part of another one comes after it
+     * @param <M> type of the model
      */
-    public Discovery(List<M> models, Probes<M> settings, List<Derived<M>> derived, List<Named<M>> named) {
-        this.models = models;
-        this.lenses = settings.lenses();
-        this.probeNames = settings.names();
-        named.forEach(template -> this.named.put(template.name(), ofModels(template.of())));
-        List<Expression> expressions = new ArrayList<>();
-        List<Condition> conditions = new ArrayList<>();
-        for (int i = 0; i < this.lenses.size(); i++) {
-            Lens<M> lens = this.lenses.get(i);
-            Expression expression = new Expression(lens.helm(), lens.says(), lens.type(), settings.settings(i));
-            expressions.add(expression);
-            conditions.addAll(Condition.of(expression));
-        }
-        List<Expression> always = new ArrayList<>();
-        for (Derived<M> row : derived) {
-            Expression expression = new Expression(row.helm(), row.says(), row.type(), ofModels(row.of()));
-            (row.use() == Use.ALWAYS ? always : expressions).add(expression);
-            if (row.use() != Use.CONTENT) {
-                conditions.addAll(Condition.of(expression));
-            }
-        }
-        List<Point> points =
-                IntStream.range(0, models.size()).mapToObj(Point::new).toList();
-        this.scope = new Scope(
-                points,
-                expressions,
-                conditions,
-                new Scope.Ranks(
-                        lenses.stream().filter(Lens::isSwitch).map(Lens::helm).collect(Collectors.toSet()),
-                        derived.stream()
-                                .filter(row -> row.use() == Use.FALLBACK)
-                                .map(Derived::helm)
-                                .collect(Collectors.toSet())));
-        this.namedValues = new NamedValues(this.named, always);
+    public interface Renderer<M> {
+        /**
+         * For each model, the documents of each file. A document is a tree of maps, lists, texts, {@code Long}, {@code Boolean} and {@link
+         * Raw}. A text of several lines starts with no blank and ends in one line break.
+         */
+        List<Map<String, List<Object>>> render(List<M> models);
+    }
+
+    /** A file, or a named template. */
+    private record Part(String name, boolean isFile) {}
+
+    /** @param named a template that is a part of another one comes after it */
+    public Discovery(Probes<M> probes, List<Derived<M>> derived, List<Named<M>> named, Renderer<M> renderer) {
+        this.probes = probes;
+        this.renderer = renderer;
+        this.observations = new Observations<>(probes, derived, named, renderer);
     }
 
     /**
-     * The templates, text by file name.
+     * The templates, with each branch proven.
      *
-     * @param render the documents of each file, as trees of maps, lists, texts, {@code Long}, {@code Boolean} and
-     *     {@link Raw}; a text of several lines starts with no blank and ends in one line break
-     * @throws Unexplained if a difference between two models has no explanation, or a lens makes no difference; with all
-     *     such places
+     * @throws Unexplained if a difference between two models has no explanation, or two; with all such places
      */
-    public SortedMap<String, String> templates(Function<M, ? extends Map<String, List<Object>>> render) {
-        List<? extends Map<String, List<Object>>> rendered =
-                models.parallelStream().map(render).toList();
-        List<List<String>> names =
-                rendered.stream().map(files -> List.copyOf(files.keySet())).toList();
-        SortedMap<String, String> templates = new ConcurrentSkipListMap<>();
-        Unexplained.each(Alignment.union(names).parallelStream(), name -> {
-            Object[] documents = rendered.stream()
-                    .map(files -> files.getOrDefault(name, List.of()))
-                    .toArray();
-            templates.put(name, TemplatePrinter.file(file(documents, name)));
+    public Templates templates() {
+        Map<Part, Unexplained> open = Map.of();
+        for (int round = 0; round < MOST_ROUNDS && observations.update(); round++) {
+            open = new Round(round).run();
+        }
+        // The files include the named templates, so a fault of a named template is often reported for a file, too.
+        boolean ofFiles = open.keySet().stream().anyMatch(Part::isFile);
+        Unexplained.each(open.entrySet().stream().filter(part -> part.getKey().isFile == ofFiles), part -> {
+            throw part.getValue();
         });
-        refuseIdleLenses(
-                String.join("", templates.values())
-                        + String.join("", definitions().values()),
-                render);
+        Templates templates = new Templates(new TreeMap<>(), new LinkedHashMap<>());
+        parts().forEach(part ->
+                (part.isFile ? templates.files() : templates.definitions()).put(part.name, proven.get(part)));
         return templates;
     }
 
-    /** A range of documents may exist only under a condition, which is then around the whole file. */
-    private TemplateNode file(Object[] documents, String name) {
-        try {
-            return explainer(namedValues).explainBody(scope, documents, name);
-        } catch (Unexplained e) {
-            return explainer(namedValues).explain(scope, documents, name);
+    /** The files and the named templates that some probe has. */
+    private List<Part> parts() {
+        List<Part> parts = new ArrayList<>();
+        observations.files().forEach(name -> parts.add(new Part(name, true)));
+        observations.named().forEach((name, values) -> {
+            if (!Explainer.present(values).isEmpty()) {
+                parts.add(new Part(name, false));
+            }
+        });
+        return parts;
+    }
+
+    /** One attempt with the probes so far. */
+    private final class Round {
+        private final Scope scope = observations.scope();
+        private final Map<String, Object[]> named = observations.named();
+        private final NamedValues namedValues = new NamedValues(named, observations.always());
+        private final List<String> probeNames = probes.names();
+
+        private final int number;
+
+        Round(int number) {
+            this.number = number;
+        }
+
+        /** Returns the parts that are still open, each with its problems in case that no further round follows. */
+        Map<Part, Unexplained> run() {
+            if (scope.literals().size() > conditions) {
+                // No branch is proven against a condition that no probe has met before.
+                conditions = scope.literals().size();
+                proven.clear();
+            }
+            List<Part> parts =
+                    parts().stream().filter(part -> !proven.containsKey(part)).toList();
+            Map<Part, TemplateNode> trees = new ConcurrentHashMap<>();
+            Map<Part, Unexplained> failures = new ConcurrentHashMap<>();
+            parts.parallelStream().forEach(part -> {
+                try {
+                    trees.put(part, part.isFile ? file(part.name) : definition(part.name));
+                } catch (Unexplained e) {
+                    failures.put(part, e);
+                }
+            });
+            Map<Part, Unexplained> open = new LinkedHashMap<>();
+            Proof<M> proof = new Proof<>(probes, scope.literals(), observations::values);
+            for (Part part : parts) {
+                if (failures.containsKey(part)) {
+                    open.put(part, failures.get(part));
+                } else if (proof.proves(root(part).with(trees.get(part)))) {
+                    proven.put(part, trees.get(part));
+                } else {
+                    open.put(part, new Unexplained(List.of(part.name + " gets new branches with each further probe")));
+                }
+            }
+            Set<List<String>> rivals = new HashSet<>();
+            open.values().stream()
+                    .flatMap(failure -> failure.ties().stream())
+                    .filter(tie -> rivals.add(tie.rivals()))
+                    .forEach(tie -> TieBreakers.add(tie, number, probes, observations::values));
+            return open;
+        }
+
+        /** A range of documents may exist only under a condition, which is then around the whole file. */
+        private TemplateNode file(String name) {
+            Object[] documents = observations.documents(name);
+            Explainer explainer = new Explainer(namedValues, probeNames::get, Explainer.Level.FILE);
+            try {
+                return explainer.explainBody(scope, documents, name);
+            } catch (Unexplained e) {
+                return explainer.explain(scope, documents, name);
+            }
+        }
+
+        private TemplateNode definition(String name) {
+            BitSet used = Explainer.present(named.get(name));
+            return new Explainer(namedValues.after(name), probeNames::get, Explainer.Level.TREE)
+                    .explainBody(scope.where(used), Explainer.some(named.get(name), used), name);
+        }
+
+        /** The branch around a whole part. A named template is behind the condition under which models have the template. */
+        private Branch root(Part part) {
+            BitSet used = Explainer.present(part.isFile ? observations.documents(part.name) : named.get(part.name));
+            return new Branch(
+                    used,
+                    used.cardinality() == scope.size()
+                            ? List.of()
+                            : scope.find(used).stream().limit(1).toList());
         }
     }
 
     /**
-     * The definitions of the named templates that some model has, by name, in the order in which they were given.
+     * Refuses lenses without an effect. A lens that stands in a template has an effect. For any other lens, a single change must show one.
      *
-     * @throws Unexplained as {@link #templates} does
+     * @param templates the text of all templates
+     * @throws Unexplained with all such lenses
      */
-    public Map<String, String> definitions() {
-        if (definitions.isEmpty()) {
-            Map<String, String> texts = new ConcurrentHashMap<>();
-            Unexplained.each(List.copyOf(named.keySet()).parallelStream(), name -> define(name, texts));
-            named.keySet().stream().filter(texts::containsKey).forEach(name -> definitions.put(name, texts.get(name)));
-        }
-        return definitions;
-    }
-
-    private void define(String name, Map<String, String> texts) {
-        Object[] values = named.get(name);
-        BitSet used = Explainer.present(values);
-        if (!used.isEmpty()) {
-            TemplateNode body = explainer(namedValues.after(name))
-                    .explainBody(scope.where(used), Explainer.some(values, used), name);
-            texts.put(name, TemplatePrinter.definition(name, body));
-        }
-    }
-
-    /** A value that stands in a template has an effect. For all others, a single change must show one. */
-    private void refuseIdleLenses(String templates, Function<M, ?> render) {
-        List<String> idle = lenses.stream()
-                .filter(lens -> !templates.contains(lens.helm().substring(1)) && isIdle(lens, render))
+    public void refuseIdleLenses(String templates) {
+        List<String> idle = probes.lenses().stream()
+                .filter(lens -> !templates.contains(lens.helm().substring(1)) && isIdle(lens))
                 .map(lens -> lens.helm() + " changes nothing: no document differs for " + lens.probes())
                 .toList();
         if (!idle.isEmpty()) {
@@ -152,22 +187,15 @@ public final class Discovery<M> {
     }
 
     /** Whether nothing changes with another setting. The models take turns with the settings, because each try is a rendering. */
-    private boolean isIdle(Lens<M> lens, Function<M, ?> render) {
-        List<Object> settings = Stream.concat(lens.probes().stream(), Stream.of(lens.standard()))
-                .toList();
-        return IntStream.range(0, models.size()).allMatch(i -> {
+    private boolean isIdle(Lens<M> lens) {
+        List<Probe<M>> all = probes.all();
+        List<Object> settings = lens.settings();
+        return IntStream.range(0, all.size()).allMatch(i -> {
             // Few lenses need more than the first two models. They need switches, which are on in the last models.
-            M model = models.get(i < 2 ? i : models.size() + 1 - i);
-            return render.apply(lens.set().apply(model, settings.get(i % settings.size())))
-                    .equals(render.apply(model));
+            M model = all.get(i < 2 ? i : all.size() + 1 - i).model();
+            M changed = lens.set().apply(model, settings.get((i + 1) % settings.size()));
+            List<Map<String, List<Object>>> both = renderer.render(List.of(model, changed));
+            return both.get(0).equals(both.get(1));
         });
-    }
-
-    private Explainer explainer(NamedValues known) {
-        return new Explainer(known, probeNames::get);
-    }
-
-    private Object[] ofModels(Function<M, Object> function) {
-        return models.parallelStream().map(function).toArray();
     }
 }

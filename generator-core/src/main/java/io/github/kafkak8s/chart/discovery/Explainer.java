@@ -29,19 +29,28 @@ final class Explainer {
     private final Leaves leaves;
     private final IntFunction<String> probeNames;
 
-    /** Whether the values are lines of a text, and not leaves of a tree. */
-    private final boolean inText;
+    private final Level level;
 
-    /** @param probeNames what is special about a probed model, for messages */
-    Explainer(NamedValues named, IntFunction<String> probeNames) {
-        this(named, probeNames, false);
+    /** The kind of the values. */
+    enum Level {
+        /** Lists of documents. Their order has no meaning. */
+        FILE,
+        /** Maps, lists and their leaves. */
+        TREE,
+        /** Lines of a text. */
+        TEXT
     }
 
-    private Explainer(NamedValues named, IntFunction<String> probeNames, boolean inText) {
+    /** @param probeNames what is special about a probed model, for messages */
+    Explainer(NamedValues named, IntFunction<String> probeNames, Level level) {
         this.named = named;
         this.leaves = new Leaves(named);
         this.probeNames = probeNames;
-        this.inText = inText;
+        this.level = level;
+    }
+
+    private Explainer at(Level other) {
+        return new Explainer(named, probeNames, other);
     }
 
     /**
@@ -76,7 +85,8 @@ final class Explainer {
             List<List<Object>> lists = Arrays.stream(values)
                     .<List<Object>>map(value -> List.copyOf((List<?>) value))
                     .toList();
-            return new TemplateNode.Items(new Sequences(this, scope, path, Alignment::ofItems).explain(lists));
+            return new TemplateNode.Items(
+                    new Sequences(at(Level.TREE), scope, path, level != Level.FILE, Alignment::ofItems).explain(lists));
         }
         if (all(values, String.class)
                 && Arrays.stream(values).allMatch(text -> text.toString().endsWith("\n"))) {
@@ -86,8 +96,7 @@ final class Explainer {
                     .map(text -> split.computeIfAbsent(text, Explainer::lines))
                     .toList();
             return new TemplateNode.Lines(
-                    new Sequences(new Explainer(named, probeNames, true), scope, path, Alignment::ofLines)
-                            .explain(lines));
+                    new Sequences(at(Level.TEXT), scope, path, true, Alignment::ofLines).explain(lines));
         }
         return leaf(scope, values, path);
     }
@@ -180,8 +189,8 @@ final class Explainer {
 
     private TemplateNode leaf(Scope scope, Object[] values, String path) {
         Optional<TemplateNode> found = leaves.plain(scope, values, path);
-        if (found.isEmpty() && inText) {
-            found = JoinedItems.explain(new Explainer(named, probeNames), scope, values, path);
+        if (found.isEmpty() && level == Level.TEXT) {
+            found = JoinedItems.explain(at(Level.TREE), scope, values, path);
         }
         return found.or(() -> leaves.chain(scope, values, path)).orElseThrow(() -> {
             int other = 1;

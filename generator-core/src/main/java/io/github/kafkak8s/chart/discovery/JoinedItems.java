@@ -44,6 +44,7 @@ final class JoinedItems {
                 explainer,
                 scope,
                 path,
+                true,
                 some -> some.stream()
                         .map(list -> Alignment.counted(
                                 list.stream().map(beginnings::get).toList()))

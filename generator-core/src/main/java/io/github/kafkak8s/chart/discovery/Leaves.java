@@ -6,11 +6,14 @@ import io.github.kafkak8s.chart.template.Point;
 import io.github.kafkak8s.chart.template.TemplateNode;
 import io.github.kafkak8s.chart.template.Type;
 import io.github.kafkak8s.chart.template.Unexplained;
+import io.github.kafkak8s.chart.template.Unexplained.Tie;
+import io.github.kafkak8s.chart.template.Values;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Explains a single number, flag or line of text: by an expression, a text with expressions in it, or a choice between those. */
 final class Leaves {
@@ -51,8 +54,12 @@ final class Leaves {
         List<Condition> conditions = new ArrayList<>();
         List<TemplateNode> found = new ArrayList<>();
         Optional<Unexplained> ambiguous = Optional.empty();
+        Predicate<Condition> mayFit = depth == 1 ? mayParse(scope, values) : condition -> true;
         // With two plain sides, a negation would only find the same again.
         for (Condition condition : depth == 1 ? scope.positive() : scope.ofSwitches()) {
+            if (!mayFit.test(condition) || !mayFit.test(condition.negated())) {
+                continue;
+            }
             try {
                 Optional<TemplateNode> then = side(scope, values, condition, path, 1);
                 Optional<TemplateNode> otherwise =
@@ -75,6 +82,15 @@ final class Leaves {
         List<Condition> preferred = scope.preferred(conditions);
         refuseRivals(scope, Scope.rivals(preferred), path);
         return preferred.stream().findFirst().map(conditions::indexOf).map(found::get);
+    }
+
+    /** Most conditions that are tried fail this test, and the test is quick. */
+    private static Predicate<Condition> mayParse(Scope scope, Object[] values) {
+        if (!Explainer.all(values, String.class)) {
+            return condition -> true;
+        }
+        Scope mentioned = scope.mentionedIn(values);
+        return condition -> TextParser.mayParse(mentioned, values, scope.truth(condition));
     }
 
     private Optional<TemplateNode> side(Scope scope, Object[] values, Condition condition, String path, int depth) {
@@ -123,19 +139,51 @@ final class Leaves {
 
     static void refuseRivals(Scope scope, List<Condition> found, String path) {
         if (found.size() > 1) {
-            throw ambiguous(scope, path, found.get(0).helm(), found.get(1).helm());
+            Condition first = found.get(0);
+            Condition second = found.get(1);
+            throw ambiguous(
+                    scope,
+                    path,
+                    new Tie(
+                            List.of(first.helm(), second.helm()),
+                            rarerSide(scope, first),
+                            model -> first.test().test(model) != second.test().test(model)));
         }
     }
 
     /** Refuses an expression where another one would explain the same. */
     static void refuseRival(Scope scope, Expression expression, boolean asText, String path) {
         scope.rival(expression, asText).ifPresent(rival -> {
-            throw ambiguous(scope, path, expression.helm(), rival.helm());
+            throw ambiguous(
+                    scope,
+                    path,
+                    new Tie(
+                            List.of(expression.helm(), rival.helm()),
+                            scope.probes(),
+                            model -> mayDiffer(expression, rival, model)));
         });
     }
 
-    private static Unexplained ambiguous(Scope scope, String path, String first, String second) {
-        return new Unexplained(List.of(path + " is ambiguous: " + first + " and " + second + " agree in each of its "
-                + scope.size() + " probes; another probe must tell them apart"));
+    /** Conditions fit by chance if few probes are on one side, so further probes should be close to these few. */
+    private static BitSet rarerSide(Scope scope, Condition condition) {
+        BitSet holds = scope.probes();
+        BitSet fails = scope.probes();
+        holds.and(condition.holds());
+        fails.andNot(condition.holds());
+        return holds.cardinality() < fails.cardinality() ? holds : fails;
+    }
+
+    /** The elements of a range are known only after a rendering. */
+    private static boolean mayDiffer(Expression one, Expression other, Values model) {
+        return one.isElement()
+                || other.isElement()
+                || !String.valueOf(model.of(one.helm())).equals(String.valueOf(model.of(other.helm())));
+    }
+
+    private static Unexplained ambiguous(Scope scope, String path, Tie tie) {
+        return new Unexplained(
+                List.of(path + " is ambiguous: " + String.join(" and ", tie.rivals()) + " agree in each of its "
+                        + scope.size() + " probes; another probe must tell them apart"),
+                List.of(tie));
     }
 }

@@ -61,14 +61,22 @@ public record Lens<M>(
 
     /** The setting that switches it off, if there is one. */
     Optional<Object> off() {
-        return Stream.concat(Stream.of(standard), probes.stream())
-                .filter(OFF::contains)
-                .findFirst();
+        return settings().stream().filter(OFF::contains).findFirst();
+    }
+
+    /** Whether each setting may lead to another branch. */
+    boolean decides() {
+        return type == Type.FLAG || type == Type.CHOICE;
+    }
+
+    /** The standard setting and the probes. */
+    List<Object> settings() {
+        return Stream.concat(Stream.of(standard), probes.stream()).distinct().toList();
     }
 
     /** The other settings that are on if the given one is on; none if it is off. */
     List<Object> likewise(Object setting) {
-        return Stream.concat(Stream.of(standard), probes.stream())
+        return settings().stream()
                 .filter(other -> !OFF.contains(setting) && !OFF.contains(other) && !other.equals(setting))
                 .toList();
     }

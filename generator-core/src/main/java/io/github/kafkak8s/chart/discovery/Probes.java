@@ -7,7 +7,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.Set;
 import java.util.SplittableRandom;
 
 /**
@@ -21,42 +20,44 @@ public final class Probes<M> {
     /** Each of them varies half of the texts and numbers, so that none is overlooked. */
     private static final int CONTENTS = 10;
 
-    /**
-     * So many more that ten probes see a place behind three switches. With a handful, some value never varies there, and its setting
-     * becomes a part of the template.
-     */
-    private static final int BEHIND_SWITCHES = 100;
-
+    private final M base;
     private final List<Lens<M>> lenses;
     /** The place of each lens in the list, by its expression. */
     private final Map<String, Integer> numbers = new HashMap<>();
-    /** What is special about a model, for messages, by the settings of all lenses. */
-    private final Map<List<Object>, String> names = new LinkedHashMap<>();
+    /** All probes and candidates for probes, by their settings. */
+    private final Map<List<Object>, Probe<M>> candidates = new HashMap<>();
+    /** The probes, each with a few words about it for messages. */
+    private final Map<Probe<M>, String> names = new LinkedHashMap<>();
 
     /**
-     * Other contents of all places that exist as described or with everything on, each value alone where all others are off, and
-     * combinations in which any two settings meet.
+     * How many random probes discovery starts with. A larger number gives the same probes and further ones.
      *
-     * @param needed expressions of lenses that others need to have an effect: these stay on where everything else is off
-     * @param combinations how many combinations there are; the first ones are always the same
+     * @param combinations with all settings at random; a model with switches gets half as many
+     * @param behindSwitches with most switches on, if the model has switches
      */
-    public Probes(List<Lens<M>> lenses, Set<String> needed, int combinations) {
+    public record Start(int combinations, int behindSwitches) {}
+
+    /**
+     * The first probes: other contents of all places that exist as described or with everything on, everything off, and combinations in
+     * which any two settings meet. {@link Proof} and {@link TieBreakers} add further probes.
+     */
+    public Probes(M base, List<Lens<M>> lenses, Start start) {
+        this.base = base;
         this.lenses = List.copyOf(lenses);
         lenses.forEach(lens -> numbers.put(lens.helm(), numbers.size()));
         List<Object> described = lenses.stream().map(Lens::standard).toList();
         List<Object> on = lenses.stream().map(Lens::mostOn).toList();
-        names.put(described, "as described");
+        add(described, "as described");
         add(on, "with everything on");
         contents(described, "as described");
         contents(on, "with everything on");
-        fromEverythingOff(needed);
-        emptyBehindSwitches(on);
+        add(lenses.stream().map(Probes::least).toList(), "with everything off");
         Combinations random = new Combinations(lenses, SEED);
         boolean hasSwitches = lenses.stream().anyMatch(Lens::isSwitch);
-        for (int i = 0; i < (hasSwitches ? combinations / 2 : combinations); i++) {
+        for (int i = 0; i < start.combinations() / (hasSwitches ? 2 : 1); i++) {
             add(random.next(i % 2 == 0), "with all settings at random");
         }
-        switched(hasSwitches ? combinations + BEHIND_SWITCHES : 0);
+        switched(hasSwitches ? start.behindSwitches() : 0);
     }
 
     /**
@@ -95,18 +96,27 @@ public final class Probes<M> {
         return random.nextInt(lens.probes().size() + 1) == 0 ? lens.standard() : other;
     }
 
-    /** Users cannot set what needs a lens that is off, so the templates need no condition for that. */
-    private void add(List<Object> wanted, String name) {
+    private void add(List<Object> settings, String name) {
+        add(candidate(settings), name);
+    }
+
+    /** Returns false if the candidate is a probe already. */
+    boolean add(Probe<M> candidate, String name) {
+        return names.putIfAbsent(candidate, name) == null;
+    }
+
+    /** Users cannot set a lens that needs a lens that is off, so such a lens keeps its standard setting. */
+    Probe<M> candidate(List<Object> wanted) {
         List<Object> settings = new ArrayList<>(wanted);
         for (int lens = 0; lens < settings.size(); lens++) {
             if (!isAvailable(lens, wanted)) {
                 settings.set(lens, lenses.get(lens).standard());
             }
         }
-        names.putIfAbsent(settings, name);
+        return candidates.computeIfAbsent(settings, first -> new Probe<>(settings, this::model));
     }
 
-    private boolean isAvailable(int lens, List<Object> settings) {
+    boolean isAvailable(int lens, List<Object> settings) {
         return lenses.get(lens)
                 .needs()
                 .map(numbers::get)
@@ -114,12 +124,12 @@ public final class Probes<M> {
                 .orElse(true);
     }
 
-    /** The model under the settings of each probe: first as described, then with everything on. */
-    public List<M> models(M base) {
-        return names.keySet().stream().map(settings -> changed(base, settings)).toList();
+    /** The probes so far: first as described, then with everything on. */
+    List<Probe<M>> all() {
+        return List.copyOf(names.keySet());
     }
 
-    private M changed(M base, List<Object> settings) {
+    private M model(List<Object> settings) {
         M model = base;
         for (int i = 0; i < settings.size(); i++) {
             if (!settings.get(i).equals(lenses.get(i).standard())) {
@@ -133,57 +143,8 @@ public final class Probes<M> {
         return lenses;
     }
 
-    /** The settings of one lens. */
-    Object[] settings(int lens) {
-        return names.keySet().stream().map(settings -> settings.get(lens)).toArray();
-    }
-
     List<String> names() {
         return List.copyOf(names.values());
-    }
-
-    /** Shows what each value alone switches on, where several values can. */
-    private void fromEverythingOff(Set<String> needed) {
-        List<Object> settings = new ArrayList<>();
-        for (Lens<M> lens : lenses) {
-            settings.add(needed.contains(lens.helm()) ? lens.mostOn() : least(lens));
-        }
-        add(settings, "with everything off");
-        for (int i = 0; i < lenses.size(); i++) {
-            Lens<M> lens = lenses.get(i);
-            if (lens.off().isPresent()) {
-                List<Object> one = new ArrayList<>(settings);
-                one.set(
-                        i,
-                        settings.get(i).equals(lens.off().get())
-                                ? lens.mostOn()
-                                : lens.off().get());
-                if (lens.isSwitch()) {
-                    lens.needs()
-                            .map(numbers::get)
-                            .ifPresent(other -> one.set(other, lenses.get(other).mostOn()));
-                }
-                add(one, "with everything off and " + lens.helm() + " = " + one.get(i));
-            }
-        }
-    }
-
-    /** Tells a list from the switch that it needs. Other switches stay as described, because they may add to what the list adds. */
-    private void emptyBehindSwitches(List<Object> on) {
-        for (Lens<M> list : lenses) {
-            if (list.type() == Type.TREES && list.needs().isPresent()) {
-                List<Object> settings = new ArrayList<>(on);
-                for (int i = 0; i < lenses.size(); i++) {
-                    Lens<M> lens = lenses.get(i);
-                    if (lens.equals(list)
-                            || (lens.isSwitch()
-                                    && !lens.helm().equals(list.needs().get()))) {
-                        settings.set(i, least(lens));
-                    }
-                }
-                add(settings, "with " + list.needs().get() + " but without " + list.helm());
-            }
-        }
     }
 
     /** A switch stays as described: off may mean that other places exist. */
@@ -197,17 +158,14 @@ public final class Probes<M> {
         for (int i = 0; i < CONTENTS; i++) {
             List<Object> settings = new ArrayList<>(from);
             for (int lens = 0; lens < settings.size(); lens++) {
-                List<Object> others =
-                        decides(lens) ? List.of() : lenses.get(lens).likewise(settings.get(lens));
+                List<Object> others = lenses.get(lens).decides()
+                        ? List.of()
+                        : lenses.get(lens).likewise(settings.get(lens));
                 if (!others.isEmpty() && random.nextBoolean()) {
                     settings.set(lens, others.get(random.nextInt(others.size())));
                 }
             }
             add(settings, name + " but other texts and numbers");
         }
-    }
-
-    private boolean decides(int lens) {
-        return lenses.get(lens).type() == Type.FLAG || lenses.get(lens).type() == Type.CHOICE;
     }
 }

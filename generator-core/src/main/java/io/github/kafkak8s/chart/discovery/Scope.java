@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The points at which a place exists, and the expressions that may explain it. */
@@ -41,6 +42,13 @@ final class Scope {
 
     List<Point> points() {
         return points;
+    }
+
+    /** The numbers of the probes that the points belong to. */
+    BitSet probes() {
+        BitSet probes = new BitSet();
+        points.forEach(point -> probes.set(point.probe()));
+        return probes;
     }
 
     int size() {
@@ -120,11 +128,15 @@ final class Scope {
         return rivals;
     }
 
-    /** Another expression that yields the same at all these points, so that nothing tells which of them is meant. */
+    /**
+     * Another expression that yields the same at all these points, so that nothing tells which of them is meant. The element of a range
+     * wins against a value outside the range, because a collection may consist of that one value.
+     */
     Optional<Expression> rival(Expression expression, boolean asText) {
         BiFunction<Expression, Point, Object> at = asText ? Expression::textAt : Expression::at;
         return varying().stream()
                 .filter(other -> other != expression && (!asText || other.type().isText()))
+                .filter(other -> other.isElement() || !expression.isElement())
                 .filter(other -> points.stream()
                         .allMatch(point -> Objects.equals(at.apply(other, point), at.apply(expression, point))))
                 .findFirst();
@@ -133,8 +145,7 @@ final class Scope {
     /** The conditions that are true at some of these points only; positive ones first, they read best. */
     List<Condition> literals() {
         if (literals == null) {
-            BitSet probes = new BitSet();
-            points.forEach(point -> probes.set(point.probe()));
+            BitSet probes = probes();
             List<Condition> positive = conditions.stream()
                     .filter(condition -> condition.divides(probes))
                     .toList();
@@ -156,11 +167,28 @@ final class Scope {
                 .toList();
     }
 
+    /** The same points, with only the expressions that occur in one of these texts. */
+    Scope mentionedIn(Object[] texts) {
+        List<Expression> mentioned = varying().stream()
+                .filter(expression -> expression.type().isText())
+                .filter(expression -> IntStream.range(0, texts.length).anyMatch(i -> {
+                    String part = expression.textAt(points.get(i));
+                    return part != null && ((String) texts[i]).contains(part);
+                }))
+                .toList();
+        return new Scope(points, mentioned, conditions, ranks);
+    }
+
     /** The chosen points. */
     Scope where(BitSet chosen) {
         return chosen.cardinality() == points.size()
                 ? this
-                : new Scope(chosen.stream().mapToObj(points::get).toList(), expressions, conditions, ranks);
+                : at(chosen.stream().mapToObj(points::get).toList());
+    }
+
+    /** Some of the points. */
+    Scope at(List<Point> some) {
+        return new Scope(some, varying(), conditions, ranks);
     }
 
     /** Other points with more expressions: the inside of a range, which hides the dot and equal names of an outer one. */

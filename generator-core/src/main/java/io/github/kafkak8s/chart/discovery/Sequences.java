@@ -9,6 +9,7 @@ import io.github.kafkak8s.chart.template.Unexplained;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,17 +21,23 @@ final class Sequences {
     private final Explainer explainer;
     private final Scope scope;
     private final String path;
+    private final boolean hasOrder;
     private final Function<List<List<Object>>, List<List<String>>> identities;
 
-    /** @param identities names the items of each list, so that the same item has the same name everywhere */
+    /**
+     * @param hasOrder whether the order of the items has a meaning
+     * @param identities names the items of each list, so that the same item has the same name everywhere
+     */
     Sequences(
             Explainer explainer,
             Scope scope,
             String path,
+            boolean hasOrder,
             Function<List<List<Object>>, List<List<String>>> identities) {
         this.explainer = explainer;
         this.scope = scope;
         this.path = path;
+        this.hasOrder = hasOrder;
         this.identities = identities;
     }
 
@@ -120,26 +127,46 @@ final class Sequences {
         return new TemplateNode.Repeated(expression, body);
     }
 
+    /** If the items' own texts do not tell which items are the same, the values in the items' names may tell. */
     private List<Member> fixed(List<List<Object>> sequences) {
+        try {
+            return aligned(sequences, byContent(sequences));
+        } catch (Unexplained first) {
+            if (first.isOnlyAmbiguous() || sequences.stream().allMatch(sequence -> sequence.size() < 2)) {
+                throw first;
+            }
+            try {
+                return aligned(sequences, ItemsByName.identities(scope, sequences));
+            } catch (Unexplained second) {
+                throw second.isOnlyAmbiguous() ? second : first;
+            }
+        }
+    }
+
+    private List<List<String>> byContent(List<List<Object>> sequences) {
         // Few of the models differ at one place, and aligning is the slowest part.
         Map<List<Object>, Integer> numbers = new LinkedHashMap<>();
         int[] number = sequences.stream()
                 .mapToInt(sequence -> numbers.computeIfAbsent(sequence, first -> numbers.size()))
                 .toArray();
-        List<List<Object>> distinct = List.copyOf(numbers.keySet());
-        List<List<String>> names = identities.apply(distinct);
+        List<List<String>> names = identities.apply(List.copyOf(numbers.keySet()));
+        return Arrays.stream(number).mapToObj(names::get).toList();
+    }
+
+    /** @param names the identities of the items of each sequence */
+    private List<Member> aligned(List<List<Object>> sequences, List<List<String>> names) {
         List<String> union = Alignment.union(names);
-        if (!Alignment.isOrdered(union, names)) {
+        if (hasOrder && !Alignment.isOrdered(union, names)) {
             throw new Unexplained(List.of(path + " has the same items in different orders"));
         }
         List<Member> members = new ArrayList<>();
         Unexplained.each(union.stream(), name -> {
-            Object[] different = new Object[distinct.size()];
-            for (int i = 0; i < different.length; i++) {
-                int at = names.get(i).indexOf(name);
-                different[i] = at < 0 ? null : distinct.get(i).get(at);
+            Map<List<String>, Integer> positions = new IdentityHashMap<>();
+            Object[] items = new Object[sequences.size()];
+            for (int i = 0; i < items.length; i++) {
+                int at = positions.computeIfAbsent(names.get(i), all -> all.indexOf(name));
+                items[i] = at < 0 ? null : sequences.get(i).get(at);
             }
-            Object[] items = Arrays.stream(number).mapToObj(i -> different[i]).toArray();
             members.add(explainer.member(scope, items, null, path + "[" + name + "]"));
         });
         return members;

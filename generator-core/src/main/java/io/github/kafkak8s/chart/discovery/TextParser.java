@@ -49,7 +49,7 @@ final class TextParser {
         return parser.parse(new int[texts.length], parts) ? Optional.of(joined(parts)) : Optional.empty();
     }
 
-    /** False if even a few of the chosen texts have no common reading. Most conditions that are tried fail this, and it is quick. */
+    /** False if even a few of the chosen texts have no common reading. */
     static boolean mayParse(Scope scope, Object[] texts, BitSet chosen) {
         BitSet few = new BitSet();
         for (int i = chosen.length() - 1; i >= 0 && few.cardinality() < FEW; i = chosen.previousSetBit(i - 1)) {

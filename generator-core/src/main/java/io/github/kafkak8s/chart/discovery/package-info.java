@@ -5,15 +5,18 @@
  * <p>The way from a model to a template, for {@code replicas: 3} and a {@code Lens} at {@code $.Values.replicaCount}:
  *
  * <ol>
- *   <li>{@code Probes} chooses the settings: as described, everything on, everything off, and random ones. The model is rendered
+ *   <li>{@code Probes} chooses the first settings: as described, everything on, everything off, and random ones. The model is rendered
  *       under each.
- *   <li>{@code Alignment} finds the entries, items and lines of these trees that are the same place. So a place has one value
+ *   <li>{@code Alignment}, or else {@code ItemsByName}, finds the entries, items and lines of these trees that are the same place. So a place has one value
  *       for each {@code Point}, here 3, 5, 1, 3, …; the points at which the place exists are its {@code Scope}.
  *   <li>{@code Explainer} looks for what yields the same at each point: an {@code Expression} ({@code replicas: {{ int
  *       .Values.replicaCount }}}), a text with expressions in it ({@code Leaves}, {@code TextParser}), a {@code Condition} for its presence,
  *       or a range over a collection ({@code Sequences}, {@code Ranges}).
- *   <li>If nothing yields the same, or two expressions do, the place is {@code Unexplained}: no template is a guess. Else
- *       {@code TemplatePrinter} writes the {@code TemplateNode}s, and {@code Actions} writes the text in braces.
+ *   <li>If nothing yields the same, the place is {@code Unexplained}: no template is a guess. If two expressions do, {@code TieBreakers}
+ *       adds probes that tell the two apart.
+ *   <li>{@code Proof} checks that each value varies in each {@code Branch} of the resulting {@code TemplateNode}s, and adds the missing probes.
+ *       {@code Discovery} then explains the unproven files again.
+ *   <li>{@code TemplatePrinter} writes the trees, and {@code Actions} writes the text in braces.
  * </ol>
  *
  * <p>The templates are right for the probes. Only a comparison of rendered charts shows that they are right for other settings,

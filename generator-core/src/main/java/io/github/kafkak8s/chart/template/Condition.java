@@ -16,8 +16,16 @@ import java.util.function.Predicate;
  * @param about the expressions in it
  * @param holds numbers of the models in which it is true
  * @param fails numbers of the models in which it is false; where its expression is not used, it is neither
+ * @param test whether it is true in a model that is not probed yet
  */
-public record Condition(String helm, String negation, String says, Set<String> about, BitSet holds, BitSet fails) {
+public record Condition(
+        String helm,
+        String negation,
+        String says,
+        Set<String> about,
+        BitSet holds,
+        BitSet fails,
+        Predicate<Values> test) {
 
     /** The conditions that an expression gives by its type: that it is on, that it is not empty, or that it is a certain word. */
     public static List<Condition> of(Expression expression) {
@@ -49,7 +57,10 @@ public record Condition(String helm, String negation, String says, Set<String> a
                 (test.test(values[i]) ? holds : fails).set(i);
             }
         }
-        return new Condition(helm, negation, expression.says(), Set.of(expression.helm()), holds, fails);
+        return new Condition(helm, negation, expression.says(), Set.of(expression.helm()), holds, fails, model -> {
+            Object value = model.of(expression.helm());
+            return value != null && test.test(value);
+        });
     }
 
     /** Whether it is true in some of these models, and false in all others of them. */
@@ -66,18 +77,25 @@ public record Condition(String helm, String negation, String says, Set<String> a
 
     public Condition negated() {
         return new Condition(
-                /* helm= */ negation, /* negation= */ helm, says, about, /* holds= */ fails, /* fails= */ holds);
+                /* helm= */ negation,
+                /* negation= */ helm,
+                says,
+                about,
+                /* holds= */ fails,
+                /* fails= */ holds,
+                test.negate());
     }
 
     public Condition and(Condition other) {
-        return join("and", "or", other, common(holds, other.holds), union(fails, other.fails));
+        return join("and", "or", other, common(holds, other.holds), union(fails, other.fails), test.and(other.test));
     }
 
     public Condition or(Condition other) {
-        return join("or", "and", other, union(holds, other.holds), common(fails, other.fails));
+        return join("or", "and", other, union(holds, other.holds), common(fails, other.fails), test.or(other.test));
     }
 
-    private Condition join(String operator, String dual, Condition other, BitSet where, BitSet elsewhere) {
+    private Condition join(
+            String operator, String dual, Condition other, BitSet where, BitSet elsewhere, Predicate<Values> both) {
         Set<String> all = new TreeSet<>(about);
         all.addAll(other.about);
         return new Condition(
@@ -86,7 +104,13 @@ public record Condition(String helm, String negation, String says, Set<String> a
                 says.equals(other.says) ? says : says + ", " + other.says,
                 all,
                 where,
-                elsewhere);
+                elsewhere,
+                both);
+    }
+
+    @Override
+    public String toString() {
+        return helm;
     }
 
     private static BitSet common(BitSet one, BitSet other) {
@@ -101,7 +125,7 @@ public record Condition(String helm, String negation, String says, Set<String> a
         return union;
     }
 
-    private static String operand(String helm) {
+    static String operand(String helm) {
         return helm.contains(" ") ? "(" + helm + ")" : helm;
     }
 }

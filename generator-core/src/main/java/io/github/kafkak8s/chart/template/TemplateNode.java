@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /** A node of an explained tree: what it is in every model. */
 public sealed interface TemplateNode {
@@ -18,6 +19,42 @@ public sealed interface TemplateNode {
         return this instanceof Slot
                 || this instanceof Text
                 || (this instanceof Constant constant && constant.tree() instanceof Raw);
+    }
+
+    /** The entries, items or lines, unless this node is a constant. */
+    default List<Member> members() {
+        return List.of();
+    }
+
+    /** This tree after a change of each map that is not a constant, inner maps first. */
+    default TemplateNode withMaps(UnaryOperator<Fields> change) {
+        if (this instanceof Fields fields) {
+            return change.apply(new Fields(withMaps(fields.members(), change)));
+        }
+        if (this instanceof Items items) {
+            return new Items(withMaps(items.members(), change));
+        }
+        if (this instanceof Either either) {
+            return new Either(
+                    either.condition(),
+                    either.then().withMaps(change),
+                    either.otherwise().withMaps(change));
+        }
+        return this;
+    }
+
+    private static List<Member> withMaps(List<Member> members, UnaryOperator<Fields> change) {
+        List<Member> changed = new ArrayList<>();
+        for (Member member : members) {
+            if (member instanceof One one) {
+                changed.add(one.with(one.node().withMaps(change)));
+            } else if (member instanceof Repeated repeated) {
+                changed.add(new Repeated(repeated.over(), repeated.node().withMaps(change)));
+            } else {
+                changed.add(member);
+            }
+        }
+        return changed;
     }
 
     /** The same in every model. */
@@ -62,7 +99,7 @@ public sealed interface TemplateNode {
     record Lines(List<Member> members) implements TemplateNode {}
 
     /** One line with items between its start and its end. */
-    record Joined(String start, String separator, List<Member> items, String end) implements TemplateNode {}
+    record Joined(String start, String separator, List<Member> members, String end) implements TemplateNode {}
 
     /** A text that a named template yields. */
     record Included(String name) implements TemplateNode {}
@@ -92,6 +129,9 @@ public sealed interface TemplateNode {
     /** A leaf with one of two explanations. */
     record Either(Condition condition, TemplateNode then, TemplateNode otherwise) implements TemplateNode {}
 
+    /** The value of an entry that is left out if one of these maps has the entry's key. */
+    record Overridable(TemplateNode node, List<Expression> maps) implements TemplateNode {}
+
     /** A part of a map, a list or a text. */
     sealed interface Member {
         /** Where it is present; empty if everywhere. */
@@ -101,7 +141,11 @@ public sealed interface TemplateNode {
     }
 
     /** One entry, item or line; {@code key} is null but for entries. */
-    record One(Optional<Condition> guard, String key, TemplateNode node) implements Member {}
+    record One(Optional<Condition> guard, String key, TemplateNode node) implements Member {
+        public One with(TemplateNode other) {
+            return new One(guard, key, other);
+        }
+    }
 
     /** One item or line for each element of a collection. */
     record Repeated(Expression over, TemplateNode node) implements Member {}
@@ -110,5 +154,16 @@ public sealed interface TemplateNode {
     record IncludedEntries(String name) implements Member {}
 
     /** Entries or items that are written as the user gave them. */
-    record Verbatim(Expression all) implements Member {}
+    record Verbatim(Expression all) implements Member {
+        /** The maps with which some members start. */
+        public static List<Expression> mapsAtStart(List<Member> members) {
+            return members.stream()
+                    .takeWhile(member -> member instanceof Verbatim verbatim && verbatim.all.type() == Type.MAP)
+                    .map(member -> ((Verbatim) member).all)
+                    .toList();
+        }
+    }
+
+    /** The entries that an expression yields as YAML, or other entries if the expression yields nothing. */
+    record Preferred(String helm, List<Member> otherwise) implements Member {}
 }

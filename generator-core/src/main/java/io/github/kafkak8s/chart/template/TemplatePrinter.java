@@ -2,6 +2,7 @@ package io.github.kafkak8s.chart.template;
 
 import io.github.kafkak8s.chart.template.TemplateNode.Member;
 import io.github.kafkak8s.chart.template.TemplateNode.One;
+import io.github.kafkak8s.yaml.Json;
 import io.github.kafkak8s.yaml.Yaml;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -10,16 +11,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /** Writes explained trees as Helm templates that read as if written by hand. */
 public final class TemplatePrinter {
-    /** Calls the template that writes labels or annotations. The chart puts its own name before that of the template. */
-    public static final String ENTRIES = "{{- include \"entries\"";
-
     private static final String INDENT = "  ";
     /** Keeps empty lines and blanks beside an action that trims. */
     private static final String NOTHING = "{{ \"\" }}";
 
+    private final String entries;
     private final List<String> lines = new ArrayList<>();
     private final Deque<Condition> guards = new ArrayDeque<>();
     private Actions actions = Actions.OUTSIDE_OF_RANGES;
@@ -27,11 +27,17 @@ public final class TemplatePrinter {
     /** The name of a named text whose first line comes next. */
     private Optional<String> starting = Optional.empty();
 
-    private TemplatePrinter() {}
+    private TemplatePrinter(String entries) {
+        this.entries = entries;
+    }
 
-    /** A file of documents: a list, or either a list or an empty one. */
-    public static String file(TemplateNode documents) {
-        TemplatePrinter printer = new TemplatePrinter();
+    /**
+     * A file of documents: a list, or either a list or an empty one.
+     *
+     * @param entries the name of the template that merges and writes maps, such as labels
+     */
+    public static String file(TemplateNode documents, String entries) {
+        TemplatePrinter printer = new TemplatePrinter(entries);
         if (documents instanceof TemplateNode.Either either) {
             printer.open("", either.condition());
             printer.documents((TemplateNode.Items) either.then());
@@ -53,9 +59,13 @@ public final class TemplatePrinter {
         });
     }
 
-    /** The definition of a named template. */
-    public static String definition(String name, TemplateNode body) {
-        TemplatePrinter printer = new TemplatePrinter();
+    /**
+     * The definition of a named template.
+     *
+     * @param entries as for {@link #file}
+     */
+    public static String definition(String name, TemplateNode body, String entries) {
+        TemplatePrinter printer = new TemplatePrinter(entries);
         printer.lines.add("{{- define \"" + name + "\" -}}");
         printer.starting = body.isMap() ? Optional.empty() : Optional.of(name);
         printer.block(body instanceof TemplateNode.Fields map ? map.unguardedFirst() : body, "");
@@ -73,11 +83,10 @@ public final class TemplatePrinter {
         });
     }
 
-    /** Where a text starts, the last action must also take the line break after it. */
-    private void trimAtStart() {
-        if (starting.isPresent()) {
-            lines.set(lines.size() - 1, lines.get(lines.size() - 1).replaceFirst(" }}$", " -}}"));
-        }
+    /** Starts a branch. At the start of a text, the action must also remove the line break after it. */
+    private void branch(String indent, String keywords, Condition condition) {
+        action(indent, "{{- " + keywords + (starting.isPresent() ? " -}}" : " }}"));
+        guards.push(condition);
     }
 
     private String text() {
@@ -97,17 +106,23 @@ public final class TemplatePrinter {
         while (at < members.size()) {
             Branches branches =
                     Branches.first(members.subList(at, members.size())).orElse(null);
+            List<Expression> maps = TemplateNode.Verbatim.mapsAtStart(members.subList(at, members.size()));
             if (branches != null) {
                 open(indent, branches.condition());
                 branches(branches, indent, one);
                 close(indent);
+                at += branches.size();
+            } else if (!maps.isEmpty()) {
+                action(indent, "{{- " + merged(maps, indent) + " }}");
+                at += maps.size();
             } else if (members.get(at) instanceof One part) {
                 one.accept(part);
+                at++;
             } else {
                 refuseAtStart();
                 many(members.get(at), indent, one);
+                at++;
             }
-            at += branches == null ? 1 : branches.size();
         }
     }
 
@@ -118,7 +133,6 @@ public final class TemplatePrinter {
         if (others.isEmpty()) {
             refuseAtStart();
         }
-        trimAtStart();
         members(branches.then(), indent, one);
         if (others.isEmpty()) {
             return;
@@ -127,13 +141,13 @@ public final class TemplatePrinter {
         guards.pop();
         Optional<Branches> next = Branches.first(others).filter(inner -> inner.size() == others.size());
         if (next.isPresent()) {
-            action(indent, "{{- else if " + next.get().condition().helm() + " }}");
-            guards.push(next.get().condition());
+            branch(
+                    indent,
+                    "else if " + next.get().condition().helm(),
+                    next.get().condition());
             branches(next.get(), indent, one);
         } else {
-            action(indent, "{{- else }}");
-            guards.push(branches.condition().negated());
-            trimAtStart();
+            branch(indent, "else", branches.condition().negated());
             members(others, indent, one);
         }
     }
@@ -144,8 +158,7 @@ public final class TemplatePrinter {
         if (!isPlain && guards.stream().noneMatch(outer -> outer.says().equals(condition.says()))) {
             action(indent, Actions.comment(condition));
         }
-        action(indent, "{{- if " + condition.helm() + " }}");
-        guards.push(condition);
+        branch(indent, "if " + condition.helm(), condition);
     }
 
     private void close(String indent) {
@@ -156,9 +169,12 @@ public final class TemplatePrinter {
     private void many(Member member, String indent, Consumer<One> one) {
         if (member instanceof TemplateNode.IncludedEntries included) {
             include(included.name(), indent);
-        } else if (member instanceof TemplateNode.Verbatim entries
-                && entries.all().type() == Type.MAP) {
-            entries(entries.all().helm(), indent);
+        } else if (member instanceof TemplateNode.Preferred preferred) {
+            action(indent, "{{- with " + preferred.helm() + " }}");
+            action(indent, "{{- . | nindent " + indent.length() + " }}");
+            action(indent, "{{- else }}");
+            members(preferred.otherwise(), indent, one);
+            action(indent, "{{- end }}");
         } else if (member instanceof TemplateNode.Verbatim verbatim) {
             String all = verbatim.all().helm();
             String write = " | nindent " + indent.length() + " }}";
@@ -178,16 +194,10 @@ public final class TemplatePrinter {
     }
 
     /** One call writes all maps of a place, since YAML has each key once. */
-    private void entries(String map, String indent) {
-        String start = ENTRIES + " (list " + indent.length();
-        String end = ") }}";
-        String call = actions.here(start + " " + (map.contains(" ") ? "(" + map + ")" : map) + end);
-        int last = lines.size() - 1;
-        if (last >= 0 && lines.get(last).startsWith(indent + start)) {
-            String before = lines.remove(last).strip();
-            call = before.substring(0, before.length() - end.length()) + call.substring(start.length());
-        }
-        lines.add(indent + call);
+    private String merged(List<Expression> maps, String indent) {
+        return maps.stream()
+                .map(map -> " " + Condition.operand(map.helm()))
+                .collect(Collectors.joining("", "include \"" + entries + "\" (list " + indent.length(), ")"));
     }
 
     private void block(TemplateNode node, String indent) {
@@ -210,7 +220,12 @@ public final class TemplatePrinter {
 
     private void entry(String key, TemplateNode node, String indent) {
         String name = indent + Actions.literal(Yaml.scalar(key)) + ":";
-        if (node instanceof TemplateNode.Included || node instanceof TemplateNode.Lines) {
+        if (node instanceof TemplateNode.Overridable overridable) {
+            String others = merged(overridable.maps(), indent) + " | fromYaml";
+            action(indent, "{{- if not (hasKey (" + others + ") " + Json.line(key) + ") }}");
+            entry(key, overridable.node(), indent);
+            action(indent, "{{- end }}");
+        } else if (node instanceof TemplateNode.Included || node instanceof TemplateNode.Lines) {
             lines.add(name + " |");
             block(node, indent + INDENT);
         } else if (node instanceof TemplateNode.Constant constant && !constant.hasRaw()) {
@@ -255,7 +270,7 @@ public final class TemplatePrinter {
             refuseAtStart();
             lines.add(indent + "{{- $items := list }}");
             members(
-                    joined.items(),
+                    joined.members(),
                     indent,
                     item -> lines.add(indent + "{{- $items = append $items " + actions.operand(item.node()) + " }}"));
             lines.add(indent + Actions.literal(joined.start()) + "{{ join \"" + joined.separator() + "\" $items }}"

@@ -46,7 +46,7 @@ class FilesTest {
     /** A file that some models do not have is empty there. */
     @Test
     void anOptionalFile() {
-        Discovery<Toy> discovery = Toys.discovery(List.of(Toys.NAME, Toys.ON), List.of(), List.of());
+        ToyChart discovery = Toys.discovery(List.of(Toys.NAME, Toys.ON), List.of(), List.of());
 
         assertThat(discovery.templates(toy -> {
                     List<Object> a = List.of(fields("name", toy.name()));

@@ -34,7 +34,7 @@ class NamedTemplatesTest {
 
     @Test
     void aTextIsIncludedWhereverItOccurs() {
-        Discovery<Toy> discovery = Toys.discovery(List.of(Toys.NAME, Toys.ON, Toys.COUNT), List.of(), List.of(FILE));
+        ToyChart discovery = Toys.discovery(List.of(Toys.NAME, Toys.ON, Toys.COUNT), List.of(), List.of(FILE));
 
         assertThat(discovery.templates(toy -> Map.of(
                         "toy.yaml", List.of(fields("data", fields("file", file(toy)), "list", List.of(file(toy)))))))
@@ -61,7 +61,7 @@ class NamedTemplatesTest {
     /** The larger one comes first, so it may include the smaller one. */
     @Test
     void mapsAreIncludedBesideOtherEntries() {
-        Discovery<Toy> discovery = Toys.discovery(List.of(Toys.NAME, Toys.LEVEL), List.of(), List.of(LABELS, SELECTOR));
+        ToyChart discovery = Toys.discovery(List.of(Toys.NAME, Toys.LEVEL), List.of(), List.of(LABELS, SELECTOR));
 
         assertThat(discovery.templates(toy -> Map.of(
                         "toy.yaml",
@@ -90,7 +90,7 @@ class NamedTemplatesTest {
     @Test
     void equalTemplatesDoNotIncludeEachOther() {
         Named<Toy> same = new Named<>("toy.same", NamedTemplatesTest::selector);
-        Discovery<Toy> discovery = Toys.discovery(List.of(Toys.NAME), List.of(), List.of(SELECTOR, same));
+        ToyChart discovery = Toys.discovery(List.of(Toys.NAME), List.of(), List.of(SELECTOR, same));
 
         assertThat(discovery.definitions().get("toy.selector")).contains("include \"toy.same\"");
         assertThat(discovery.definitions().get("toy.same")).doesNotContain("include");
@@ -98,7 +98,7 @@ class NamedTemplatesTest {
 
     @Test
     void aTemplateThatIsNullEverywhereIsNotDefined() {
-        Discovery<Toy> discovery =
+        ToyChart discovery =
                 Toys.discovery(List.of(Toys.NAME), List.of(), List.of(new Named<>("toy.none", toy -> null), SELECTOR));
 
         assertThat(discovery.definitions()).containsOnlyKeys("toy.selector");
@@ -107,7 +107,7 @@ class NamedTemplatesTest {
     @Test
     void aTemplateOfSomeModelsIsExplainedByThose() {
         Named<Toy> file = new Named<>("toy.file", toy -> toy.on() ? lines("a=" + toy.count()) : null);
-        Discovery<Toy> discovery = Toys.discovery(List.of(Toys.ON, Toys.COUNT), List.of(), List.of(file));
+        ToyChart discovery = Toys.discovery(List.of(Toys.ON, Toys.COUNT), List.of(), List.of(file));
 
         assertThat(discovery.templates(toy -> Map.of(
                         "toy.yaml", List.of(fields("a", 1L, "file", toy.on() ? lines("a=" + toy.count()) : null)))))
@@ -136,7 +136,7 @@ class NamedTemplatesTest {
                 Type.TEXT,
                 Use.ALWAYS,
                 toy -> "87428fc522803d31065e7bce3cf03fe475096631e5e07bbd7a0fde60c4cf25c7");
-        Discovery<Toy> discovery = Toys.discovery(List.of(Toys.NAME), List.of(digest), List.of(constant));
+        ToyChart discovery = Toys.discovery(List.of(Toys.NAME), List.of(digest), List.of(constant));
 
         assertThat(discovery.templates(toy -> Map.of(
                         "toy.yaml",
@@ -168,7 +168,7 @@ class NamedTemplatesTest {
     @Test
     void aTextCannotStartWithAnOptionalLine() {
         Named<Toy> file = new Named<>("toy.file", toy -> lines(toy.on() ? "a" : null, "b"));
-        Discovery<Toy> discovery = Toys.discovery(List.of(Toys.ON), List.of(), List.of(file));
+        ToyChart discovery = Toys.discovery(List.of(Toys.ON), List.of(), List.of(file));
 
         assertThatThrownBy(discovery::definitions)
                 .isInstanceOf(Unexplained.class)

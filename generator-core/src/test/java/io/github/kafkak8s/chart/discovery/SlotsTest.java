@@ -90,7 +90,7 @@ class SlotsTest {
     void whatFollowsFromSettingsIsAnExpression() {
         Derived<Toy> copies =
                 new Derived<>("min 3 (int $.Values.count)", "copies", Type.INTEGER, toy -> Math.min(3, toy.count()));
-        Discovery<Toy> discovery = Toys.discovery(List.of(Toys.COUNT), List.of(copies), List.of());
+        ToyChart discovery = Toys.discovery(List.of(Toys.COUNT), List.of(copies), List.of());
 
         assertThat(discovery.templates(toy ->
                         Map.of("toy.yaml", List.of(fields("count", toy.count(), "copies", Math.min(3, toy.count()))))))

@@ -7,7 +7,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -35,7 +34,7 @@ final class Toys {
             List.of(Map.of("port", 1L), Map.of("port", 2L)),
             List.of(Map.of("from", "there")));
 
-    private static final int COMBINATIONS = 20;
+    private static final Probes.Start START = new Probes.Start(20, 20);
 
     private Toys() {}
 
@@ -57,13 +56,12 @@ final class Toys {
         return toy;
     }
 
-    static Discovery<Toy> discovery(List<Lens<Toy>> lenses, List<Derived<Toy>> derived, List<Named<Toy>> named) {
+    static ToyChart discovery(List<Lens<Toy>> lenses, List<Derived<Toy>> derived, List<Named<Toy>> named) {
         Toy base = standard();
         for (Lens<Toy> lens : lenses) {
             base = lens.set().apply(base, lens.standard());
         }
-        Probes<Toy> probes = new Probes<>(lenses, Set.of(), COMBINATIONS);
-        return new Discovery<>(probes.models(base), probes, derived, named);
+        return new ToyChart(base, lenses, derived, named, START);
     }
 
     /** The template of one document under the settings of some lenses. */
