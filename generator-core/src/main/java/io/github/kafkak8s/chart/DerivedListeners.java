@@ -5,6 +5,7 @@ import io.github.kafkak8s.chart.discovery.Derived.Use;
 import io.github.kafkak8s.chart.frame.FrameListeners;
 import io.github.kafkak8s.chart.frame.HelmExpressions;
 import io.github.kafkak8s.chart.template.Type;
+import io.github.kafkak8s.chart.values.ListenerValues;
 import io.github.kafkak8s.chart.values.SecurityValues;
 import io.github.kafkak8s.containers.MeshProxy;
 import io.github.kafkak8s.layout.Layout;
@@ -61,17 +62,8 @@ final class DerivedListeners {
                         "host of the listener " + listener.name(),
                         Type.TEXT,
                         changed -> Names.inAddress(ports(changed, listener).host()) + ":"));
-                // Where the number of brokers is no value, no range counts them.
-                for (int i = 1;
-                        !helm.isValue("replicaCount")
-                                && i < layout.brokers().group().count();
-                        i++) {
-                    long ordinal = i;
-                    rows.add(new Derived<>(
-                            "add " + values + ".firstNodePort " + ordinal,
-                            "node port",
-                            Type.INTEGER,
-                            changed -> ports(changed, listener).firstPort() + ordinal));
+                if (!helm.isValue("replicaCount")) {
+                    rows.addAll(ListenerValues.furtherNodePorts(layout.cluster(), values, listener.name()));
                 }
             }
         }
@@ -82,8 +74,8 @@ final class DerivedListeners {
                         "include \"" + prefix + ".hosts." + owner + "\" (list $ " + addresses + ") | fromJsonArray",
                         (addresses ? "IP addresses" : "names") + " for clients outside",
                         Type.LIST,
-                        // The certificate of a listener has either names or addresses.
-                        addresses && !owner.equals(TlsSecret.CLUSTER) ? Use.CONTENT : Use.DIFFERENCE,
+                        // With one host, a certificate has either a name or an address, so both conditions would fit.
+                        addresses ? Use.FALLBACK : Use.DIFFERENCE,
                         changed -> TlsSecret.outside(Layout.of(changed), owner).stream()
                                 .filter(host -> TlsSecret.isIpAddress(host) == addresses)
                                 .toList()));

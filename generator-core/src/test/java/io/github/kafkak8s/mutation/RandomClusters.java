@@ -33,12 +33,12 @@ public final class RandomClusters {
      * @param place which one, by any number
      * @param value which of the values that the bases and their mutants have there, by any number
      */
-    private record Change(int place, int value) {
+    record Change(int place, int value) {
         /** The same description if it cannot have the value. */
         KafkaCluster of(KafkaCluster cluster) {
             List<Place> places = Place.in(cluster);
             Place changed = places.get(place % places.size());
-            List<Object> values = VALUES.get(changed.name());
+            List<Object> values = VALUES.getOrDefault(changed.name(), List.of(changed.value()));
             try {
                 return (KafkaCluster) changed.with().apply(values.get(value % values.size()));
             } catch (IllegalArgumentException impossible) {

@@ -12,10 +12,11 @@ import java.util.function.Function;
 /**
  * Collects the derived values of a chart's switches.
  *
+ * @param cluster the description with all pods that the chart can render
  * @param prefix of the names of the chart's named templates
  * @param paths of the chart's values
  */
-record DerivedRows(String prefix, Set<String> paths, List<Derived<KafkaCluster>> all) {
+record DerivedRows(KafkaCluster cluster, String prefix, Set<String> paths, List<Derived<KafkaCluster>> all) {
     /** Whether users of the chart can set a value. */
     boolean isValue(String path) {
         return paths.contains(path);

@@ -279,6 +279,9 @@ final class ExternalAccessSwitch implements Switch {
                 Type.FLAG,
                 Use.FALLBACK,
                 layout -> StartScripts.needsNodeIp(layout.brokers()));
+        if (!rows.isValue("replicaCount")) {
+            rows.all().addAll(ListenerValues.furtherNodePorts(rows.cluster(), VALUES, EXTERNAL));
+        }
         if (rows.isValue(TlsSwitch.ENABLED)) {
             derivedOfCertificate(rows);
         }

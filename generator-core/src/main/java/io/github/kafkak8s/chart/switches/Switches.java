@@ -70,7 +70,7 @@ public final class Switches {
      * @param prefix of the names of the chart's named templates
      */
     public List<Derived<KafkaCluster>> derived(String prefix) {
-        DerivedRows rows = new DerivedRows(prefix, ChartValues.paths(values()), new ArrayList<>());
+        DerivedRows rows = new DerivedRows(fully(), prefix, ChartValues.paths(values()), new ArrayList<>());
         offered.forEach(one -> one.derived(rows));
         return rows.all();
     }

@@ -1,12 +1,15 @@
 package io.github.kafkak8s.chart.values;
 
+import io.github.kafkak8s.chart.discovery.Derived;
 import io.github.kafkak8s.chart.discovery.Lens;
 import io.github.kafkak8s.chart.template.Type;
 import io.github.kafkak8s.chart.values.schema.Schemas;
 import io.github.kafkak8s.chart.values.trees.Peers;
 import io.github.kafkak8s.check.network.AccessRules;
 import io.github.kafkak8s.layout.Layout;
+import io.github.kafkak8s.layout.Login;
 import io.github.kafkak8s.layout.Names;
+import io.github.kafkak8s.model.ChartSwitch;
 import io.github.kafkak8s.model.KafkaCluster;
 import io.github.kafkak8s.model.listener.Access;
 import io.github.kafkak8s.model.listener.Listener;
@@ -26,6 +29,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /** The values of listeners: who may connect, and the addresses that brokers advertise outside. */
@@ -44,13 +48,21 @@ public final class ListenerValues {
         for (Listener listener : Layout.of(cluster).clientListeners()) {
             String name = listener.name();
             Rows rows = all.in("listeners." + name + ".");
-            peers(rows, listener, "port " + listener.port(), listener.access() instanceof Access.NodePorts);
+            boolean hasNodePorts = listener.access() instanceof Access.NodePorts;
+            peers(rows, listener, "port " + listener.port(), hasNodePorts, defaultPeers(cluster, listener));
             if (listener.access() instanceof Access.NodePorts ports) {
                 nodePorts(rows, listener, ports);
             } else if (listener.access() instanceof Access.ByName names) {
                 domain(rows, name, names);
             }
         }
+    }
+
+    /** Only the default peers get the namespaces of applications. If such applications can exist, a probe must have the default peers. */
+    private static Object[] defaultPeers(KafkaCluster cluster, Listener listener) {
+        boolean mayHaveNamespaces = cluster.chartSwitches().contains(ChartSwitch.TLS)
+                || !Login.namespaces(Layout.of(cluster), listener).isEmpty();
+        return mayHaveNamespaces ? new Object[] {Peers.trees(List.of(NetworkPeer.ownNamespace()))} : new Object[0];
     }
 
     private static void networking(Rows rows, Networking networking) {
@@ -97,7 +109,8 @@ public final class ListenerValues {
                 .orElseThrow(() -> new IllegalArgumentException(word + " is not one of " + List.of(constants)));
     }
 
-    public static void peers(Rows rows, Listener listener, String port, boolean mayHaveNodePorts) {
+    public static void peers(
+            Rows rows, Listener listener, String port, boolean mayHaveNodePorts, Object... moreProbes) {
         String name = listener.name();
         rows.at("peers", "peers of the listener " + name)
                 .doc("Clients that may connect to " + port + ", in addition to the cluster's own pods."
@@ -108,6 +121,7 @@ public final class ListenerValues {
                                 : ""))
                 .schema(Peers.schema())
                 .probes(Peers.probes().toArray())
+                .probes(moreProbes)
                 .trees(
                         Peers.trees(listener.peers()),
                         (before, trees) -> changed(
@@ -198,6 +212,25 @@ public final class ListenerValues {
                                 name,
                                 Access.NodePorts.class,
                                 (before, port) -> Copy.with(before, Access.NodePorts::firstPort, port)));
+    }
+
+    /**
+     * The node ports of the brokers after the first. If the number of brokers is no value, no range counts these ports.
+     *
+     * @param values the expression of the section with {@code firstNodePort}
+     */
+    public static List<Derived<KafkaCluster>> furtherNodePorts(KafkaCluster cluster, String values, String listener) {
+        return LongStream.range(1, cluster.brokers().count())
+                .mapToObj(ordinal -> new Derived<KafkaCluster>(
+                        "add " + values + ".firstNodePort " + ordinal,
+                        "node port",
+                        Type.INTEGER,
+                        changed -> changed.listeners().stream()
+                                .filter(one -> one.name().equals(listener) && one.access() instanceof Access.NodePorts)
+                                .map(one -> ((Access.NodePorts) one.access()).firstPort() + ordinal)
+                                .findFirst()
+                                .orElse(null)))
+                .toList();
     }
 
     /** How clients reach the bootstrap service. It has no influence on the peers: a template of the frame sees to those. */

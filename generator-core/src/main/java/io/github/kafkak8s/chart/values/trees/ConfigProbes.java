@@ -34,6 +34,8 @@ public final class ConfigProbes {
             for (String key : pool.brokers().config().settings().keySet()) {
                 ofPool.put(key, Integer.toString(number++));
             }
+            // The value config cannot set the directories.
+            ofPool.remove(EffectiveConfig.LOG_DIRS);
             ofPools.add(ofPool);
             all.putAll(ofPool);
         }
