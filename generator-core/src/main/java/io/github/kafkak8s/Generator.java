@@ -124,19 +124,26 @@ public final class Generator {
                                     new Problem(problem.path(), "with other values of the chart: " + problem.message()))
                             .toList());
         } catch (Unexplained e) {
-            if (resources.summary(cluster).isEmpty()) {
-                throw e;
-            }
+            boolean isDecorated = !resources.summary(cluster).isEmpty();
             throw new InvalidClusterException(
                     cluster,
                     e.problems().stream()
-                            .map(
-                                    place -> new Problem(
-                                            "decorations",
-                                            "the chart cannot express this decoration: " + place
-                                                    + ". If a chart value controls this field, set the field in the description instead."))
+                            .map(place -> withoutTemplate(place, isDecorated))
                             .toList());
         }
+    }
+
+    private static Problem withoutTemplate(String place, boolean isDecorated) {
+        return isDecorated
+                ? new Problem(
+                        "decorations",
+                        "the chart cannot express this decoration: " + place
+                                + ". Make the decoration independent of the chart's values, or generate only the manifests."
+                                + " If a chart value controls this field, set the field in the description instead.")
+                : new Problem(
+                        "chart",
+                        "kafka-k8s found no template: " + place
+                                + ". Please report this fault with your description. Until then, generate only the manifests.");
     }
 
     /**

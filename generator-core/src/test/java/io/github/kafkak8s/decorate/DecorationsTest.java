@@ -159,6 +159,24 @@ class DecorationsTest {
     }
 
     @Test
+    void aCalculationWithAValueIsRefusedWithItsPlaceAndAWayOut() {
+        Function<KafkaCluster, Decorations> decorations = cluster -> Decorations.none()
+                .named(
+                        StatefulSet.class,
+                        cluster.name() + "-broker",
+                        set -> annotations(set)
+                                .put(
+                                        "namespace-length",
+                                        "" + cluster.namespace().name().length()));
+
+        assertThatThrownBy(() -> Generator.chart(CLUSTER, INFO, decorations))
+                .isInstanceOf(InvalidClusterException.class)
+                .hasMessageStartingWith("orders: 1 problem\n  decorations: the chart cannot express this decoration:"
+                        + " broker/statefulset.yaml[0].metadata.annotations.namespace-length changes")
+                .hasMessageContaining("Make the decoration independent of the chart's values");
+    }
+
+    @Test
     void whatFailsWithOtherValuesOnlyIsNamed() {
         Function<KafkaCluster, Decorations> decorations =
                 cluster -> Decorations.none().each(StatefulSet.class, set -> {

@@ -26,7 +26,7 @@ import java.util.stream.IntStream;
  * @param <M> type of the model
  */
 public final class Discovery<M> {
-    /** A further round is needed only if the added probes have shown a new branch, or have not broken a tie. */
+    /** Two or three rounds are usual. A further round follows only if added probes show a new branch, or do not break a tie. */
     private static final int MOST_ROUNDS = 12;
 
     private final Probes<M> probes;
@@ -98,7 +98,6 @@ public final class Discovery<M> {
         private final Map<String, Object[]> named = observations.named();
         private final NamedValues namedValues = new NamedValues(named, observations.always());
         private final List<String> probeNames = probes.names();
-
         private final int number;
 
         Round(int number) {
@@ -191,7 +190,8 @@ public final class Discovery<M> {
         List<Probe<M>> all = probes.all();
         List<Object> settings = lens.settings();
         return IntStream.range(0, all.size()).allMatch(i -> {
-            // Few lenses need more than the first two models. They need switches, which are on in the last models.
+            // Few lenses need more than the first two models. Most of the others need switches, which are on in later
+            // models.
             M model = all.get(i < 2 ? i : all.size() + 1 - i).model();
             M changed = lens.set().apply(model, settings.get((i + 1) % settings.size()));
             List<Map<String, List<Object>>> both = renderer.render(List.of(model, changed));

@@ -182,7 +182,7 @@ final class Proof<M> {
         return missing;
     }
 
-    /** Adds a witness with some missing settings, or else notes that these settings leave the branch. So each call is a step to the end. */
+    /** Adds a witness with some missing settings, or else notes that these settings leave the branch. So fewer settings are missing after each call. */
     private void addWitness(Branch branch, BitSet witnesses, List<Setting> missing, Set<Object> leaves) {
         Probe<M> origin = witnesses.stream()
                 .mapToObj(all::get)

@@ -161,7 +161,7 @@ final class Sequences {
         }
         List<Member> members = new ArrayList<>();
         Unexplained.each(union.stream(), name -> {
-            Map<List<String>, Integer> positions = new IdentityHashMap<>();
+            IdentityHashMap<List<String>, Integer> positions = new IdentityHashMap<>();
             Object[] items = new Object[sequences.size()];
             for (int i = 0; i < items.length; i++) {
                 int at = positions.computeIfAbsent(names.get(i), all -> all.indexOf(name));
