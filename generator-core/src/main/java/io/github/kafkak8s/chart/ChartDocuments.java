@@ -8,6 +8,7 @@ import io.fabric8.kubernetes.api.model.rbac.Role;
 import io.github.kafkak8s.chart.frame.HelmTest;
 import io.github.kafkak8s.chart.template.Actions;
 import io.github.kafkak8s.chart.template.Raw;
+import io.github.kafkak8s.chart.values.ChartValue;
 import io.github.kafkak8s.chart.values.ChartValues;
 import io.github.kafkak8s.chart.values.trees.Trees;
 import io.github.kafkak8s.config.ProgramJar;
@@ -50,6 +51,7 @@ final class ChartDocuments {
     private final String prefix;
     private final String version;
     private final boolean offersUsers;
+    private final boolean countsBrokers;
     private final Function<KafkaCluster, ResourceSet> resources;
     /** By identity, because descriptions are large. */
     private final Map<KafkaCluster, SortedMap<String, List<Object>>> documents =
@@ -61,10 +63,11 @@ final class ChartDocuments {
      * @param base the description whose chart it is
      * @param resources the objects of a description
      */
-    ChartDocuments(KafkaCluster base, Function<KafkaCluster, ResourceSet> resources) {
+    ChartDocuments(KafkaCluster base, List<ChartValue> values, Function<KafkaCluster, ResourceSet> resources) {
         this.prefix = ChartValues.prefix(base);
         this.version = base.version().toString();
         this.offersUsers = base.chartSwitches().contains(ChartSwitch.TLS);
+        this.countsBrokers = ChartValues.paths(values).contains("replicaCount");
         this.resources = resources;
     }
 
@@ -168,10 +171,11 @@ final class ChartDocuments {
         return labels;
     }
 
-    private static String fileName(KafkaCluster cluster, HasMetadata object) {
+    private String fileName(KafkaCluster cluster, HasMetadata object) {
         String kind = object.getKind().toLowerCase(Locale.ROOT) + ".yaml";
         String name = object.getMetadata().getName();
         return ofListener(cluster, name)
+                .map(listener -> countsBrokers && isRouteOfPool(cluster, object) ? listener + "-pools" : listener)
                 .or(() -> object instanceof Service service ? Optional.of(purpose(cluster, service)) : Optional.empty())
                 .or(() -> Optional.of("mesh").filter(mesh -> name.endsWith(Names.OF_MESH)))
                 .or(() -> Provisioners.isMover(object) ? Optional.of("replicas") : Optional.empty())
@@ -181,6 +185,14 @@ final class ChartDocuments {
                         : Optional.empty())
                 .map(purpose -> purpose + "-" + kind)
                 .orElse(kind);
+    }
+
+    /** The routes of pools have the labels of the other brokers, but the range over these brokers must have its file alone. */
+    private static boolean isRouteOfPool(KafkaCluster cluster, HasMetadata object) {
+        return object.getKind().equals("TLSRoute")
+                && Layout.of(cluster).allBrokers().stream()
+                        .filter(brokers -> brokers.pool().isPresent())
+                        .anyMatch(pool -> object.getMetadata().getName().matches(pool.name() + "-[0-9]+-.+"));
     }
 
     /** Objects for clients outside: those of all brokers are in one file, where a range repeats them. */

@@ -49,7 +49,7 @@ final class ChartTemplates {
             Probes.Start start) {
         KafkaCluster cluster = OwnLogging.removed(described);
         ChartTemplates templates = new ChartTemplates(cluster);
-        ChartDocuments documents = new ChartDocuments(described, resources);
+        ChartDocuments documents = new ChartDocuments(described, values, resources);
         DerivedValues derived = new DerivedValues(cluster, templates.prefix, documents);
         List<Named<KafkaCluster>> named = derived.named();
         Probes<KafkaCluster> probes = new Probes<>(cluster, ChartValues.lenses(described, values), start);

@@ -4,16 +4,25 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.kafkak8s.Generator;
 import io.github.kafkak8s.decorate.Decorations;
+import io.github.kafkak8s.model.Brokers;
+import io.github.kafkak8s.model.ChartSwitch;
+import io.github.kafkak8s.model.KRaft;
 import io.github.kafkak8s.model.KafkaCluster;
 import io.github.kafkak8s.model.companion.KafbatUi;
 import io.github.kafkak8s.model.companion.KafkaExporter;
+import io.github.kafkak8s.model.listener.Access;
 import io.github.kafkak8s.model.listener.Certificates;
+import io.github.kafkak8s.model.listener.Listener;
+import io.github.kafkak8s.model.network.NetworkPeer;
+import io.github.kafkak8s.model.provisioning.Application;
 import io.github.kafkak8s.model.provisioning.Topic;
 import io.github.kafkak8s.mutation.CombinedClusters;
 import io.github.kafkak8s.resources.ClusterResources;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -49,11 +58,44 @@ class CombinedOptionsTest {
         }
     }
 
+    /** Combinations that are too rare for a few random descriptions, and that each need a rule of their own. */
+    static Stream<KafkaCluster> rareCombinations() {
+        return Stream.of(
+                KafkaCluster.named("counted-node-ports").chartSwitches(ChartSwitch.EXTERNAL_ACCESS),
+                withCertificates("one-host")
+                        .listeners(
+                                Listener.scram("client", 9092),
+                                Listener.scram("lan", 9094).access(Access.nodePorts("192.0.2.21", 30100))),
+                withCertificates("own-peers")
+                        .listeners(Listener.scram("client", 9092).peers(NetworkPeer.namespace("shop")))
+                        .applications(Application.named("cart").owns("cart-*").namespace("shop")),
+                withCertificates("pool")
+                        .coordination(KRaft.dedicated(3))
+                        .brokerPool(
+                                "bulk",
+                                Brokers.of(2)
+                                        .firstNodeId(100)
+                                        .config(config -> config.set("log.dirs", "/var/lib/kafka/data/a")))
+                        .listeners(
+                                Listener.scram("client", 9092),
+                                Listener.scram("gate", 9094).access(Access.gateway("gate", "example.com"))));
+    }
+
+    private static KafkaCluster withCertificates(String name) {
+        return KafkaCluster.named(name).security(s -> s.certificates(Certificates.issuedBy("kafka-ca")));
+    }
+
+    @ParameterizedTest(name = "{index}")
+    @Tag("thorough")
+    @MethodSource("rareCombinations")
+    void aRareCombinationGetsAChart(KafkaCluster cluster) throws IOException {
+        Parity.assertChart(cluster, ClusterResources::of, folder);
+    }
+
     /** The names of three Secrets contain the release's name, and values remove two of these Secrets. */
     @Test
     void companionsAndTestClients() throws IOException {
-        KafkaCluster cluster = KafkaCluster.named("shop")
-                .security(s -> s.certificates(Certificates.issuedBy("kafka-ca")))
+        KafkaCluster cluster = withCertificates("shop")
                 .companions(KafkaExporter.standard(), KafbatUi.login("kafka-ui-login"))
                 .topics(Topic.named("chaos"))
                 .provisioning(p -> p.testClients("chaos"));
