@@ -140,12 +140,14 @@ final class Leaves {
     static void refuseRivals(Scope scope, List<Condition> found, String path) {
         if (found.size() > 1) {
             Condition first = found.get(0);
-            Condition second = found.get(1);
+            Condition rival = found.get(1);
+            // A choice between two leaves fits a condition and its opposite equally well.
+            Condition second = scope.truth(first).equals(scope.truth(rival)) ? rival : rival.negated();
             throw ambiguous(
                     scope,
                     path,
                     new Tie(
-                            List.of(first.helm(), second.helm()),
+                            List.of(first.helm(), rival.helm()),
                             rarerSide(scope, first),
                             model -> first.test().test(model) != second.test().test(model)));
         }

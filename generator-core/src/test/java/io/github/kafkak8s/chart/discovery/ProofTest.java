@@ -109,6 +109,17 @@ class ProofTest {
         assertThat(template).contains("{{- if eq .Values.level \"high\" }}\na: 1\n");
     }
 
+    /** In the first probes, the level is high exactly where the switch is off. */
+    @Test
+    void aFurtherProbeBreaksATieOfOpposites() {
+        Lens<Toy> level = Toys.lens("level", "level", Type.CHOICE, "high", "low");
+
+        String template =
+                template(toy -> fields("level", toy.level(), "a", toy.on() ? "x" : "z"), List.of(Toys.ON, level));
+
+        assertThat(template).contains("{{- if .Values.on }}\na: x\n{{- else }}\na: z\n");
+    }
+
     @Test
     void noProbeIsRenderedTwice() {
         template(ProofTest::titleIfOff, List.of(MOSTLY_ON, Toys.TITLE));
