@@ -17,8 +17,8 @@
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.install.skip>true</maven.install.skip>
     <fixtures.type>test-jar</fixtures.type>
-    <!-- The JUnit tag of the tests that also run with the oldest Kafka. Empty selects all tests. -->
-    <oldest.groups>settings</oldest.groups>
+    <!-- The JUnit tags of the tests that run with the oldest Kafka. Empty selects all tests. -->
+    <oldest.groups>settings | mirror</oldest.groups>
   </properties>
 
   <dependencies>
@@ -129,6 +129,8 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
+          <!-- These tests wait for servers most of the time. -->
+          <forkCount>3</forkCount>
           <classpathDependencyExcludes>
             <classpathDependencyExclude>org.apache.kafka:kafka-clients</classpathDependencyExclude>
           </classpathDependencyExcludes>
@@ -137,23 +139,18 @@
             <junit.jupiter.execution.timeout.default>15m</junit.jupiter.execution.timeout.default>
           </systemPropertyVariables>
         </configuration>
-        <!-- One execution for each line of Kafka. Surefire skips an execution whose suffix it has seen before. -->
+        <!-- One execution for each line of Kafka. Surefire skips an execution whose suffix it has seen before.
+             MirrorMaker has its own image, so its tests run only with the lines of that image. -->
         <executions>
           <execution>
             <id>default-test</id>
             <configuration>
               <reportNameSuffix>kafka-4.4</reportNameSuffix>
-              <!-- These tests wait for servers most of the time. -->
-              <forkCount>3</forkCount>
+              <groups>!mirror</groups>
               <additionalClasspathDependencies>
                 <dependency>
                   <groupId>org.apache.kafka</groupId>
                   <artifactId>kafka_2.13</artifactId>
-                  <version>4.4.0</version>
-                </dependency>
-                <dependency>
-                  <groupId>org.apache.kafka</groupId>
-                  <artifactId>connect-mirror</artifactId>
                   <version>4.4.0</version>
                 </dependency>
               </additionalClasspathDependencies>
@@ -227,15 +224,11 @@
                 </goals>
                 <configuration>
                   <reportNameSuffix>kafka-4.0</reportNameSuffix>
+                  <groups>!mirror</groups>
                   <additionalClasspathDependencies>
                     <dependency>
                       <groupId>org.apache.kafka</groupId>
                       <artifactId>kafka_2.13</artifactId>
-                      <version>4.0.2</version>
-                    </dependency>
-                    <dependency>
-                      <groupId>org.apache.kafka</groupId>
-                      <artifactId>connect-mirror</artifactId>
                       <version>4.0.2</version>
                     </dependency>
                     <dependency>
@@ -254,15 +247,11 @@
                 </goals>
                 <configuration>
                   <reportNameSuffix>kafka-4.1</reportNameSuffix>
+                  <groups>!mirror</groups>
                   <additionalClasspathDependencies>
                     <dependency>
                       <groupId>org.apache.kafka</groupId>
                       <artifactId>kafka_2.13</artifactId>
-                      <version>4.1.2</version>
-                    </dependency>
-                    <dependency>
-                      <groupId>org.apache.kafka</groupId>
-                      <artifactId>connect-mirror</artifactId>
                       <version>4.1.2</version>
                     </dependency>
                   </additionalClasspathDependencies>
@@ -275,15 +264,11 @@
                 </goals>
                 <configuration>
                   <reportNameSuffix>kafka-4.2</reportNameSuffix>
+                  <groups>!mirror</groups>
                   <additionalClasspathDependencies>
                     <dependency>
                       <groupId>org.apache.kafka</groupId>
                       <artifactId>kafka_2.13</artifactId>
-                      <version>4.2.2</version>
-                    </dependency>
-                    <dependency>
-                      <groupId>org.apache.kafka</groupId>
-                      <artifactId>connect-mirror</artifactId>
                       <version>4.2.2</version>
                     </dependency>
                   </additionalClasspathDependencies>

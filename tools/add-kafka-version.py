@@ -38,13 +38,14 @@ def add_execution(newest: dict[str, str]) -> None:
     default = re.search(r"<id>default-test</id>.*?<reportNameSuffix>kafka-([\d.]+)<", pom, re.DOTALL)[1]
     last = list(newest)[-1]
     if last != default:
-        block = re.findall(r" {14}<execution>\n.*?</execution>\n", pom, re.DOTALL)[-1]
-        pom = pom.replace(f">kafka-{default}<", f">kafka-{last}<")
-        pom = pom.replace(block, block + re.sub(r">kafka-[\d.]+<", f">kafka-{default}<", block))
+        blocks = re.findall(r" {14}<execution>\n.*?</execution>\n", pom, re.DOTALL)
+        added = re.sub(r">kafka-[\d.]+<", f">kafka-{default}<", [block for block in blocks if "!mirror" in block][-1])
+        # The execution with MirrorMaker stays last, so that a run of a single test never ends without tests.
+        pom = pom.replace(f">kafka-{default}<", f">kafka-{last}<").replace(blocks[-1], added + blocks[-1])
     for line, version in newest.items():
-        for artifact in ("kafka_2.13", "connect-mirror"):
-            before = rf"(<reportNameSuffix>kafka-{re.escape(line)}<.*?>{re.escape(artifact)}</artifactId>\s*<version>)"
-            pom = re.sub(before + "[^<]*", rf"\g<1>{version}", pom, count=1, flags=re.DOTALL)
+        execution = re.search(rf"<reportNameSuffix>kafka-{re.escape(line)}<.*?</execution>", pom, re.DOTALL)[0]
+        versions = r"(>(?:kafka_2\.13|connect-mirror)</artifactId>\s*<version>)[^<]*"
+        pom = pom.replace(execution, re.sub(versions, rf"\g<1>{version}", execution))
     POM.write_text(pom)
 
 

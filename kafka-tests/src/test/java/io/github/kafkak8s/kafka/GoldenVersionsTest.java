@@ -22,12 +22,9 @@ class GoldenVersionsTest {
 
     @Test
     void theNewestVersionOfEachLineIsTested() throws Exception {
-        for (String artifact : List.of("kafka_2.13", "connect-mirror")) {
-            assertThat(values("//dependency[artifactId='" + artifact + "']/version"))
-                    .containsExactlyInAnyOrderElementsOf(KafkaVersion.NEWEST.stream()
-                            .map(KafkaVersion::toString)
-                            .toList());
-        }
+        assertThat(values("//dependency[artifactId='kafka_2.13']/version"))
+                .containsExactlyInAnyOrderElementsOf(
+                        KafkaVersion.NEWEST.stream().map(KafkaVersion::toString).toList());
         assertThat(Samples.root().resolve("docs/tests.md"))
                 .content()
                 .contains(

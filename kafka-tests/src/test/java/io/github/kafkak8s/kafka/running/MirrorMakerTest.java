@@ -32,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Kafka's MirrorMaker runs from the rendered files between two brokers, as a user who may only read. Each test continues where the
  * previous test has ended.
  */
+@Tag("mirror")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class MirrorMakerTest {
     private static final String USER = "mirror";
