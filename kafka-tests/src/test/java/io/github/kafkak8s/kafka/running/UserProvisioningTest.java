@@ -47,7 +47,10 @@ class UserProvisioningTest {
     /** Removes the users that other tests have left. */
     @BeforeEach
     void removeAll() throws IOException, InterruptedException {
-        described = new Provisioning(folder, broker.admin(), secrets.api()).afterwards(admin::waitForBroker);
+        // The broker runs already, and a missing Secret never appears.
+        described = new Provisioning(folder, broker.admin(), secrets.api())
+                .patience(0)
+                .afterwards(admin::waitForBroker);
         described.run("apply");
         secrets.create("billing-kafka");
     }
@@ -281,7 +284,7 @@ class UserProvisioningTest {
 
     @Test
     void aMissingSecretIsAProblem() throws IOException, InterruptedException {
-        assertThat(billing("secret=missing").patience(0).run("apply")).isEqualTo("""
+        assertThat(billing("secret=missing").run("apply")).isEqualTo("""
                 problem: application billing: Secret missing does not exist. Create it, or check the tool that should create it, then run this Job again
                 exit code 1""");
     }
