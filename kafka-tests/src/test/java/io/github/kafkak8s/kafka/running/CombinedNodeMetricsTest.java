@@ -16,6 +16,7 @@ import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -39,6 +40,9 @@ import org.junit.jupiter.api.io.TempDir;
 /** The broker metrics in alerts and panels are correct when a controller runs in the same process. */
 @Tag("thorough")
 class CombinedNodeMetricsTest {
+    /** Overloaded request handlers are idle for less than this share of the time. */
+    private static final double BUSY = 0.2;
+
     private static final Pattern METRIC = Pattern.compile("[a-z_0-9]+(?=\\{)");
     private static final String IDLE = "kafka_server_kafkarequesthandlerpool_";
 
@@ -75,7 +79,7 @@ class CombinedNodeMetricsTest {
             String meter =
                     used(alert).stream().filter(idle::containsKey).findFirst().orElseThrow();
             double controller = alert.contains(" - count by (pod) (kafka_controller_") ? 1 : 0;
-            assertThat(idle.get(meter) - controller).as("%s of %s", meter, idle).isLessThan(0.2);
+            assertThat(idle.get(meter) - controller).as("%s of %s", meter, idle).isLessThan(BUSY);
             assertThat(idle.get(IDLE + "requesthandleravgidlepercent"))
                     .as("includes the controller")
                     .isGreaterThan(0.4);
@@ -97,18 +101,27 @@ class CombinedNodeMetricsTest {
             for (int i = 0; i < 6; i++) {
                 clients.execute(() -> ask(address));
             }
-            TimeUnit.SECONDS.sleep(3);
-            long start = System.nanoTime();
-            Map<String, Long> before = idleNanos();
-            TimeUnit.SECONDS.sleep(5);
-            Map<String, Long> after = idleNanos();
-            double nanos = System.nanoTime() - start;
-            Map<String, Double> idle = new TreeMap<>();
-            after.forEach((name, count) -> idle.put(name, (count - before.get(name)) / nanos));
+            // The clients need some time to connect.
+            long end = Patience.EXPECTED.deadline();
+            Map<String, Double> idle = idleShares();
+            while (Collections.min(idle.values()) >= BUSY && System.nanoTime() < end) {
+                idle = idleShares();
+            }
             return idle;
         } finally {
             clients.shutdownNow();
         }
+    }
+
+    private static Map<String, Double> idleShares() throws JMException, InterruptedException {
+        long start = System.nanoTime();
+        Map<String, Long> before = idleNanos();
+        TimeUnit.SECONDS.sleep(5);
+        Map<String, Long> after = idleNanos();
+        double nanos = System.nanoTime() - start;
+        Map<String, Double> idle = new TreeMap<>();
+        after.forEach((name, count) -> idle.put(name, (count - before.get(name)) / nanos));
+        return idle;
     }
 
     private static void ask(String address) {

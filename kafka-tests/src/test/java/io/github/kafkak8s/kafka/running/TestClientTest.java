@@ -15,6 +15,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Properties;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,32 +39,73 @@ class TestClientTest {
             assertThat(cluster.complaints()).isEmpty();
             Properties settings = new Properties();
             settings.put("bootstrap.servers", cluster.brokers().get(0).address());
-            ByteArrayOutputStream written = new ByteArrayOutputStream();
-            client(settings, written).produce(1);
-            client(settings, written).produce(1);
-            ByteArrayOutputStream read = new ByteArrayOutputStream();
-            client(settings, read).consume("test", 3);
-            // Records 2 and 3 are missing, and 4 comes twice.
-            assertThat(KafkaUser.at(cluster.brokers().get(0).address())
-                            .writes("chaos", List.of("other 1", "other 4", "other 4", "other 5")))
-                    .isEqualTo("done");
-            ByteArrayOutputStream bad = new ByteArrayOutputStream();
-            client(settings, bad).consume("test", 3);
+            try (Running producer = new Running(settings, client -> client.produce(Long.MAX_VALUE))) {
+                assertThat(producer.awaitTotal("records", 1))
+                        .matches("(wrote [0-9]+ records, 0 failed, the slowest took [0-9]+ ms\\n)+");
+            }
+            // A second producer starts its own sequence, which must not count as duplicates.
+            try (Running producer = new Running(settings, client -> client.produce(Long.MAX_VALUE))) {
+                producer.awaitTotal("records", 1);
+            }
 
-            assertThat(text(written))
-                    .matches("(wrote [1-9][0-9]* records, 0 failed, the slowest took [0-9]+ ms\\n){2}");
-            assertThat(text(read))
-                    .containsPattern(
-                            "read [1-9][0-9]* records, 0 missing, 0 twice, the longest pause was [0-9]+ ms\\n");
-            assertThat(text(bad)).contains(" 2 missing, 1 twice, ");
+            try (Running consumer = new Running(settings, client -> client.consume("test", Long.MAX_VALUE))) {
+                assertThat(consumer.awaitTotal("records", 1))
+                        .matches("(read [0-9]+ records, 0 missing, 0 twice, the longest pause was [0-9]+ ms\\n)+");
+                // Records 2 and 3 are missing, and 4 comes twice.
+                assertThat(KafkaUser.at(cluster.brokers().get(0).address())
+                                .writes("chaos", List.of("other 1", "other 4", "other 4", "other 5")))
+                        .isEqualTo("done");
+
+                String reports = consumer.awaitTotal("twice", 1);
+                assertThat(total(reports, "missing")).isEqualTo(2);
+                assertThat(total(reports, "twice")).isEqualTo(1);
+            }
         }
     }
 
-    private static TestClient client(Properties settings, ByteArrayOutputStream output) {
-        return new TestClient(settings, "chaos", new PrintStream(output, true, StandardCharsets.UTF_8), REPORT);
+    /** The sum of the numbers before a word, in all reports. */
+    private static long total(String reports, String word) {
+        return Pattern.compile("([0-9]+) " + word)
+                .matcher(reports)
+                .results()
+                .mapToLong(number -> Long.parseLong(number.group(1)))
+                .sum();
     }
 
-    private static String text(ByteArrayOutputStream output) {
-        return output.toString(StandardCharsets.UTF_8);
+    private interface Role {
+        void run(TestClient client) throws InterruptedException;
+    }
+
+    /** A client that prints reports until the test closes it. */
+    private static final class Running implements AutoCloseable {
+        private final ByteArrayOutputStream output = new ByteArrayOutputStream();
+        private final ExecutorService thread = Executors.newSingleThreadExecutor();
+        private final Future<?> running;
+
+        Running(Properties settings, Role role) {
+            PrintStream reports = new PrintStream(output, true, StandardCharsets.UTF_8);
+            running = thread.submit(() -> {
+                role.run(new TestClient((Properties) settings.clone(), "chaos", reports, REPORT));
+                return null;
+            });
+        }
+
+        /** Returns the complete lines so far, once their {@link #total} is large enough. */
+        String awaitTotal(String word, long least) throws InterruptedException {
+            while (true) {
+                String text = output.toString(StandardCharsets.UTF_8);
+                String reports = text.substring(0, text.lastIndexOf('\n') + 1);
+                if (total(reports, word) >= least) {
+                    return reports;
+                }
+                assertThat(running).as(reports).isNotDone();
+                Thread.sleep(100);
+            }
+        }
+
+        @Override
+        public void close() {
+            thread.shutdownNow();
+        }
     }
 }

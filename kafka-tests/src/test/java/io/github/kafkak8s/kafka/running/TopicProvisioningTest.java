@@ -142,8 +142,9 @@ class TopicProvisioningTest {
                 done: 1 topic and 0 applications are as described, 1 change
                 exit code 0""");
         described.topic("traces", "replication.factor=2");
-        assertThat(described.run("apply")).isEqualTo("""
-                problem: 1 of 3 brokers registered after 0 seconds, and the described topics need 2. Check why the broker pods are not ready, then run this Job again
+        assertThat(described.run("apply").replaceFirst("[0-9]+ seconds", "N seconds"))
+                .isEqualTo("""
+                problem: 1 of 3 brokers registered after N seconds, and the described topics need 2. Check why the broker pods are not ready, then run this Job again
                 exit code 1""");
     }
 
