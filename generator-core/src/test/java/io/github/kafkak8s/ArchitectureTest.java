@@ -17,6 +17,7 @@ import com.tngtech.archunit.core.importer.Location;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import io.github.kafkak8s.config.ProgramJar;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,6 +26,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Which packages of the library may use which others, and which other libraries. */
 @AnalyzeClasses(
@@ -35,7 +37,9 @@ class ArchitectureTest {
     static final class WithoutPodPrograms implements ImportOption {
         @Override
         public boolean includes(Location location) {
-            return !location.matches(Pattern.compile(".*/kafkak8s/(mirror|provisioner|sidecar)/.*"));
+            return Stream.of(ProgramJar.values())
+                    .noneMatch(program ->
+                            location.contains("/kafkak8s/" + program.file().replace(".jar", "/")));
         }
     }
 

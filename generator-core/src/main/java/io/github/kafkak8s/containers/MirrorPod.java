@@ -6,6 +6,7 @@ import io.github.kafkak8s.model.companion.MirrorMaker;
 import io.github.kafkak8s.model.pod.EnvironmentSource;
 import io.github.kafkak8s.model.pod.PodVolume;
 import io.github.kafkak8s.scripts.MirrorScript;
+import io.github.kafkak8s.text.TextFile;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -45,9 +46,9 @@ public final class MirrorPod {
                 "mirror.sh",
                 MirrorScript.of(mirror),
                 "log4j.properties",
-                MirrorScript.LOG4J_1,
+                TextFile.of(MirrorPod.class, "mirror-log4j.properties").text(),
                 "log4j2.properties",
-                MirrorScript.LOG4J_2));
+                TextFile.of(MirrorPod.class, "mirror-log4j2.properties").text()));
     }
 
     /** Adds the Secrets for both clusters. */

@@ -140,7 +140,7 @@ class ConfigFilesTest {
                 .doesNotContainAnyElementsOf(ServerProperties.OWNED);
     }
 
-    /** What the generator writes, beyond what users may replace, is exactly what users must not set. */
+    /** Users must not set a key exactly if the generator writes the key, unless the key is replaceable. */
     @Test
     void everyKeyThatIsWrittenIsOwnedOrReplaceable() {
         for (KafkaCluster cluster : Samples.all().values()) {

@@ -68,7 +68,7 @@ class OlderProgramsTest {
                         .getConstructor()
                         .newInstance();
 
-                assertThat(Facts.of(Generator.manifests(program.define())))
+                assertThat(KeptFields.of(Generator.manifests(program.define())))
                         .as(name)
                         .containsAll(expected().get(name));
             }

@@ -24,7 +24,7 @@ import io.github.kafkak8s.model.unit.Size;
 import io.github.kafkak8s.yaml.Yaml;
 import org.junit.jupiter.api.Test;
 
-/** What README.md beside the manifests says must exist before they are applied. */
+/** The review page lists everything that must exist before the manifests are applied. */
 class PrerequisitesTest {
     @Test
     void whatIsReferredToAndNotGeneratedIsNamed() {

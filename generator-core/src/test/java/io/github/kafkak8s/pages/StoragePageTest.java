@@ -19,7 +19,7 @@ import io.github.kafkak8s.model.unit.Cpu;
 import io.github.kafkak8s.model.unit.Size;
 import org.junit.jupiter.api.Test;
 
-/** What README.md beside the manifests says about storage: what a reviewer must not overlook, and what to do by hand. */
+/** The review page warns about risks of the storage, and lists the manual steps. */
 class StoragePageTest {
     @Test
     void deletedClaimsAreInBold() {

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * @param cluster name of its cluster
  * @param facts its statements, in the order in which it makes them
  */
-record OlderSetup(String sample, String cluster, List<Fact> facts) {
+record OlderSetup(String sample, String cluster, List<Statement> facts) {
     private static final Path FOLDER = Path.of("src/test/resources/older-setups");
 
     /** All of them, in the order of their file names. */
@@ -32,14 +32,14 @@ record OlderSetup(String sample, String cluster, List<Fact> facts) {
     }
 
     private static OlderSetup of(JsonNode setup) {
-        List<Fact> facts = new ArrayList<>();
-        setup.path("facts").forEach(fact -> facts.add(Fact.of(fact)));
+        List<Statement> facts = new ArrayList<>();
+        setup.path("facts").forEach(fact -> facts.add(Statement.of(fact)));
         return new OlderSetup(
                 setup.path("sample").asText(), setup.path("cluster").asText(), facts);
     }
 
     /** The golden file that a fact names, relative to the root of the repository. */
-    Path golden(Fact fact) throws IOException {
+    Path golden(Statement fact) throws IOException {
         boolean chart = fact.file().startsWith("chart/");
         Path folder = Path.of("golden", sample, cluster, chart ? "chart" : "manifests");
         String name = fact.file().substring(fact.file().indexOf('/') + 1) + ".yaml";

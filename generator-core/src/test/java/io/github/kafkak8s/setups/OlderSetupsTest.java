@@ -23,7 +23,8 @@ class OlderSetupsTest {
 
     @ParameterizedTest(name = "{0}: {1}")
     @MethodSource("facts")
-    void aStatementHasItsEffectOrAReason(String sample, String says, OlderSetup setup, Fact fact) throws IOException {
+    void aStatementHasItsEffectOrAReason(String sample, String says, OlderSetup setup, Statement fact)
+            throws IOException {
         assertThat(fact.isShown())
                 .as("a golden file or a reason")
                 .isNotEqualTo(!fact.why().isEmpty());

@@ -28,7 +28,7 @@ public record FrameUpgrades(
     /** The comparisons for a description whose chart has these values. */
     public static FrameUpgrades of(Layout layout, HelmExpressions helm) {
         return new FrameUpgrades(
-                new Switches(layout.cluster()).areGuarded(),
+                new Switches(layout.cluster()).askForForgottenValues(),
                 DataVolume.of(layout.cluster()).stream().anyMatch(DataVolume::isStatic),
                 layout.zooKeeper().isPresent(),
                 layout.externalZooKeeper().isPresent(),

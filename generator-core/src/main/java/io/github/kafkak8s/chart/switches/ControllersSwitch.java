@@ -106,7 +106,7 @@ final class ControllersSwitch implements Switch {
     }
 
     @Override
-    public boolean isGuarded() {
+    public boolean asksForForgottenValues() {
         return true;
     }
 

@@ -52,7 +52,7 @@ final class EmptyDirSwitch implements Switch {
     }
 
     @Override
-    public boolean isGuarded() {
+    public boolean asksForForgottenValues() {
         return true;
     }
 

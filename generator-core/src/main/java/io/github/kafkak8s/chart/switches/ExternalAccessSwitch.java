@@ -378,7 +378,7 @@ final class ExternalAccessSwitch implements Switch {
     }
 
     @Override
-    public boolean isGuarded() {
+    public boolean asksForForgottenValues() {
         return true;
     }
 

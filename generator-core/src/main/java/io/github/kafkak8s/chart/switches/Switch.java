@@ -53,8 +53,11 @@ interface Switch {
     /** Adds or replaces variables of the frame's templates. */
     default void variables(Variables variables) {}
 
-    /** Whether the upgrade guard refuses to flip this switch. The guard then asks whether the user forgot to pass the release's values. */
-    default boolean isGuarded() {
+    /**
+     * Whether a refused upgrade should ask if the user forgot to pass the release's values. Return true if flipping this switch is refused.
+     * This method refuses nothing: the shared guard does, or the part {@code guard} of the switch's template.
+     */
+    default boolean asksForForgottenValues() {
         return false;
     }
 

@@ -80,9 +80,9 @@ public final class Switches {
         offered.forEach(one -> one.variables(variables));
     }
 
-    /** Whether the upgrade guard refuses to flip at least one of the switches. */
-    public boolean areGuarded() {
-        return offered.stream().anyMatch(Switch::isGuarded);
+    /** Whether a refused upgrade should ask if the user forgot to pass the release's values. */
+    public boolean askForForgottenValues() {
+        return offered.stream().anyMatch(Switch::asksForForgottenValues);
     }
 
     /** The settings that the description fixes, because its chart lacks their switches. */

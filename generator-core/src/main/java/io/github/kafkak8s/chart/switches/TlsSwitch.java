@@ -213,7 +213,7 @@ final class TlsSwitch implements Switch {
     }
 
     @Override
-    public boolean isGuarded() {
+    public boolean asksForForgottenValues() {
         return true;
     }
 

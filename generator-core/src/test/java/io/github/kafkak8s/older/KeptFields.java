@@ -11,11 +11,11 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** What of some manifests decides where a running cluster has its data and its clients. */
-final class Facts {
+/** The fields of manifests that decide where a running cluster's data is, and how clients connect. */
+final class KeptFields {
     private static final Pattern CLUSTER_ID = Pattern.compile("--cluster-id[= ]\\W*([A-Za-z0-9_-]{22})");
 
-    private Facts() {}
+    private KeptFields() {}
 
     /** One line for each fact. */
     static SortedSet<String> of(SortedMap<String, String> manifests) throws IOException {

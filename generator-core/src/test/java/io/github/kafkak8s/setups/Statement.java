@@ -13,11 +13,11 @@ import com.fasterxml.jackson.databind.JsonNode;
  * @param line the line that shows it; empty if a field does
  * @param why why nothing shows it
  */
-record Fact(String says, String model, String file, String path, String value, String line, String why) {
+record Statement(String says, String model, String file, String path, String value, String line, String why) {
 
-    static Fact of(JsonNode fact) {
+    static Statement of(JsonNode fact) {
         JsonNode value = fact.path("value");
-        return new Fact(
+        return new Statement(
                 fact.path("says").asText(),
                 fact.path("model").asText(),
                 fact.path("file").asText(),
