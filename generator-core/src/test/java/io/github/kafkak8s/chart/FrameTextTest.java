@@ -9,6 +9,7 @@ import io.github.kafkak8s.model.KRaft;
 import io.github.kafkak8s.model.KafkaCluster;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What README.md and NOTES.txt promise is what the description makes. */
@@ -32,6 +33,7 @@ class FrameTextTest {
     }
 
     @Test
+    @Tag("thorough")
     void fixedNamesLeaveRoomForOneRelease() {
         String several = "so you can install several releases in one namespace";
 
@@ -47,6 +49,7 @@ class FrameTextTest {
     }
 
     @Test
+    @Tag("thorough")
     void claimsWithoutTheOtherHalfAreOfNoUse() {
         assertThat(readme("fast-disks"))
                 .contains(
@@ -111,6 +114,7 @@ class FrameTextTest {
 
     /** Their tags follow no version of Kafka. */
     @Test
+    @Tag("thorough")
     void imagesOfHelpersAreDescribedAsSuch() {
         assertThat(readme("zones-asked"))
                 .containsPattern("`metrics.image.repository` .* image must contain /bin/sh, and the exporter's agent")

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -75,6 +76,7 @@ class FrameValuesTest {
 
     /** Flux and Kustomize refuse YAML with a key that is there twice. */
     @Test
+    @Tag("thorough")
     void aLabelForPrometheusReplacesThatOfAllObjects() throws IOException {
         String yaml = ChartFolder.of("observed", folder)
                 .render("shop", "web", "commonLabels: {release: a}")

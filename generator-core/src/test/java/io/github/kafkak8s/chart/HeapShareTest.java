@@ -9,6 +9,7 @@ import io.github.kafkak8s.model.KafkaCluster;
 import io.github.kafkak8s.model.unit.Size;
 import java.io.IOException;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,6 +35,7 @@ class HeapShareTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"256Mi", "319Mi"})
+    @Tag("thorough")
     void aShareThatIsTooSmallIsRefused(String memory) throws IOException {
         long heap = Size.of(memory).toMebibytes() / 5;
 

@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -48,6 +49,7 @@ class HostileChartTest {
 
     @ParameterizedTest
     @MethodSource("bases")
+    @Tag("thorough")
     void aChartSaysWhatItsDescriptionSays(String base) throws IOException {
         for (int round = 0; round < Thorough.rounds(1, 8); round++) {
             charts++;

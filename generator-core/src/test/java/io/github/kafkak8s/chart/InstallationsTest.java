@@ -10,10 +10,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What people set in other Kafka charts can be said in one values file for the ready-made chart. */
+@Tag("thorough")
 class InstallationsTest {
     @TempDir
     Path folder;

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -51,6 +52,7 @@ class MovedUsersTest {
     }
 
     @Test
+    @Tag("thorough")
     void theChartOfADescription() throws IOException {
         KafkaCluster described = ChartBases.all().get("company");
         KafkaCluster running = described.applications(described.provisioning().applications().stream()

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -76,6 +77,7 @@ class NotesWarningsTest {
     }
 
     @Test
+    @Tag("thorough")
     void theSameHostsOfADescriptionNeedNoNote() throws IOException {
         KafkaCluster cluster = ChartBases.all().get("generated");
         Map<String, String> files = KnownObjects.in(

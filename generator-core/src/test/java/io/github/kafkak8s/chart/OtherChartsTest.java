@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,6 +38,7 @@ class OtherChartsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"ready-chart", "kraft-production", "zookeeper-production", "applications"})
+    @Tag("thorough")
     void eachKeyGetsAdviceInOneMessage(String base) throws IOException {
         ChartFolder chart = ChartFolder.of(base, folder);
         for (String name : FILES) {
@@ -53,6 +55,7 @@ class OtherChartsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"ready-chart", "kraft-production", "zookeeper-production", "external-zookeeper", "memory"})
+    @Tag("thorough")
     void adviceNamesOnlyWhatTheChartHas(String base) {
         Map<String, Object> known = Trees.map(
                 Yaml.readAll(ChartFolder.files(base).get(KnownValues.FILE)).get(0));

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -38,6 +39,7 @@ class OwnHostNamesTest {
     }
 
     @Test
+    @Tag("thorough")
     void theDescriptionReplacesTheHostName() throws IOException {
         KafkaCluster ofSome = cluster(BALANCERS.bootstrapAnnotation(KEY, "own.example.com"));
         KafkaCluster ofAll = cluster(BALANCERS.annotation(KEY, "own.example.com"));
@@ -51,6 +53,7 @@ class OwnHostNamesTest {
     }
 
     @Test
+    @Tag("thorough")
     void anAnnotationOfAllObjectsReplacesTheHostName() throws IOException {
         KafkaCluster cluster = cluster(BALANCERS).annotation(KEY, "own.example.com");
 

@@ -17,6 +17,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -27,7 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 class ParityTest {
     private static final long SEED = Long.getLong("parity.seed", 20_261_121);
-    private static final int RANDOM = Integer.getInteger("parity.random", Thorough.rounds(10, 400));
+    private static final int RANDOM = Integer.getInteger("parity.random", Thorough.rounds(3, 400));
     private static final int SWITCHED = Integer.getInteger("parity.switched", Thorough.rounds(1, 5));
     private static final String SELECTED = System.getProperty("parity.bases");
     static final List<String> NAMES =
@@ -112,6 +113,7 @@ class ParityTest {
     /** Of several settings, the descriptions take turns. */
     @ParameterizedTest
     @MethodSource("bases")
+    @Tag("thorough")
     void pairsOfSwitches(String name) throws IOException {
         Parity parity = PARITIES.get(name);
         Combination defaults = DEFAULTS.get(name);

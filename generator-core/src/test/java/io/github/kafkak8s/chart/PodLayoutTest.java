@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What the chart's frame runs follows the image and the user of the brokers. */
@@ -11,6 +12,7 @@ class PodLayoutTest {
     private static final String TEST = "templates/test/pod.yaml";
 
     @Test
+    @Tag("thorough")
     void commandsAreWhereTheImageHasThem() {
         Map<String, String> confluent = ChartFolder.files("additions");
         Map<String, String> own = ChartFolder.files("layout");

@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -71,6 +72,7 @@ class PodValuesTest {
             prescribed-zookeeper | logConfiguration: "Configuration: {}"    | has no log4j.rootLogger. Kafka 3.9 logs with reload4j, so write the file as Log4j 1 properties.
             prescribed-zookeeper | logConfiguration: "log4j.rootLogger=INFO\\nlog4j.appender.a.File=/a" | writes the file /a, which is not on a writable volume.
             """)
+    @Tag("thorough")
     void aWrongLoggingConfigurationIsRefused(String base, String values, String message) throws IOException {
         assertThat(render(base, values).refusal()).contains("1 problem(s)\n  logConfiguration: " + message);
     }

@@ -20,9 +20,11 @@ import net.jqwik.api.EdgeCasesMode;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.Tag;
 import net.jqwik.api.lifecycle.AfterContainer;
 
 /** Of whole descriptions with options at random, Kubernetes takes the manifests, and Helm renders the chart alike. */
+@Tag("thorough")
 class RandomClusterTest {
     private static final ScratchFolder MANIFESTS = ScratchFolder.of(Map.of());
     private static int valid;

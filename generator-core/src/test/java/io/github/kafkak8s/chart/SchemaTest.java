@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -138,6 +139,7 @@ class SchemaTest {
                 "metrics: {enabled: 0} -> '/metrics/enabled'",
                 "metrics: false -> /metrics"
             })
+    @Tag("thorough")
     void theMessageNamesTheKey(String values, String key) throws IOException {
         HelmRun.Outcome outcome = ChartFolder.of("kraft-production", folder).render("payments", "kafka", values);
 
@@ -243,6 +245,7 @@ class SchemaTest {
     /** Each of them, several values at once: {@link ParityTest} then renders most of them without the schema. */
     @ParameterizedTest
     @MethodSource("bases")
+    @Tag("thorough")
     void everySettingToCompareWithIsAllowed(String base) throws IOException {
         ChartFolder chart = ChartFolder.of(base, folder).onlySchema();
         List<ChartValue> values = OfferedValues.of(ChartBases.all().get(base));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -184,6 +185,7 @@ class SettingChecksTest {
                 "{name: a, config: {retention.bytes: 5497558138880}} -> more than a disk holds",
                 "{name: a, partitions: 900, diskShare: 9, config: {segment.bytes: 1073741824}} -> topics[a].config.segment.bytes: 10"
             })
+    @Tag("thorough")
     void topics(String topics, String refusal) throws IOException {
         refuses("kraft-production", "topics: [" + topics + "]", refusal);
     }

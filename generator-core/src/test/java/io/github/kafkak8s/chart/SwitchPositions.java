@@ -67,20 +67,19 @@ final class SwitchPositions {
         return ways(chart).stream().flatMap(List::stream).toList();
     }
 
-    /** All off, each way alone, the ways of two switches, and all on in three ways. Only a thorough run has all pairs. */
+    /** All off, each way alone, the ways of two switches, and all on in three ways. Only a thorough run has all single ways and pairs. */
     static List<Map<String, Object>> of(Combination chart) {
         List<List<Map<String, Object>>> ways = ways(chart);
         List<Map<String, Object>> positions = new ArrayList<>(List.of(Map.of()));
-        positions.addAll(single(chart));
-        List<Map<String, Object>> pairs = new ArrayList<>();
+        List<Map<String, Object>> few = new ArrayList<>(single(chart));
         for (int first = 0; first < ways.size(); first++) {
             for (Map<String, Object> one : ways.get(first)) {
                 ways.subList(first + 1, ways.size()).stream()
                         .flatMap(List::stream)
-                        .forEach(other -> pairs.add(together(List.of(one, other))));
+                        .forEach(other -> few.add(together(List.of(one, other))));
             }
         }
-        positions.addAll(Thorough.some(pairs));
+        positions.addAll(Thorough.some(few));
         for (int turn : List.of(0, 1, 2)) {
             positions.add(together(
                     ways.stream().map(some -> some.get(turn % some.size())).toList()));

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -75,6 +76,7 @@ class SwitchUpgradeTest {
             listeners.client.peers: []                                        |                          | listeners.client.peers
             tls.enabled: true, tls.issuer: ca                                 |                          | tls.enabled
             """)
+    @Tag("thorough")
     void theQuestionComesFirst(String before, String after, String reset) throws IOException {
         assertThat(problems(before, after == null ? "" : after))
                 .first()

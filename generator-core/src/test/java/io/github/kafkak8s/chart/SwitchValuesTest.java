@@ -3,6 +3,8 @@ package io.github.kafkak8s.chart;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.kafkak8s.chart.switches.OfferedValues;
+import io.github.kafkak8s.chart.template.Type;
+import io.github.kafkak8s.chart.values.ChartValue;
 import io.github.kafkak8s.chart.values.ChartValues;
 import io.github.kafkak8s.model.Brokers;
 import io.github.kafkak8s.model.ChartSwitch;
@@ -17,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -122,6 +125,12 @@ class SwitchValuesTest {
 
         assertThat(ready.chartSwitches()).containsExactlyInAnyOrder(ChartSwitch.values());
         assertThat(SwitchPositions.single(Combination.defaults(ready))).hasSize(SwitchPositions.allWays());
+        assertThat(SwitchPositions.single(Combination.defaults(ready)).stream().flatMap(way -> way.keySet().stream()))
+                .as("Add a way to turn on each new switch to SwitchPositions.")
+                .containsAll(OfferedValues.of(ready).stream()
+                        .filter(value -> value.lens().isSwitch() && value.lens().type() == Type.FLAG)
+                        .map(ChartValue::path)
+                        .toList());
     }
 
     @ParameterizedTest
@@ -179,6 +188,7 @@ class SwitchValuesTest {
     }
 
     @Test
+    @Tag("thorough")
     void aValueMayHaveAnEffectOnlyWithASwitch() throws IOException {
         KafkaCluster cluster = KafkaCluster.named("tuned")
                 .brokers(

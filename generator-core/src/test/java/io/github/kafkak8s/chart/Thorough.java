@@ -20,7 +20,7 @@ public final class Thorough {
     }
 
     /** Whether it is the turn of one of several tests to try the case of this number, so that together they try all. */
-    static boolean hasTurn(int number, int tests) {
+    public static boolean hasTurn(int number, int tests) {
         return ALL || number % tests == 0;
     }
 

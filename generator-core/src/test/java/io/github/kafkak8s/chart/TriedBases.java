@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 final class TriedBases {
     private static final Pattern VALUE = Pattern.compile("([:=]) ?\\S.*|[0-9]+");
     /** Each further description costs seconds, and adds few new lines. */
-    private static final int ENOUGH = 4;
+    private static final int ENOUGH = 3;
 
     private static final Set<String> NAMES = Thorough.ALL ? ChartBases.all().keySet() : choose();
 

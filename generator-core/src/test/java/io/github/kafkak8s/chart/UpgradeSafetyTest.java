@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -93,6 +94,7 @@ class UpgradeSafetyTest {
     /** A random, a time or a lookup would restart every broker at each upgrade. */
     @ParameterizedTest
     @MethodSource("someBases")
+    @Tag("thorough")
     void twoRenderingsAreTheSameBytes(String name) throws IOException {
         Combination defaults = Combination.defaults(ChartBases.all().get(name));
         ChartFolder chart = ChartFolder.of(name, folder);

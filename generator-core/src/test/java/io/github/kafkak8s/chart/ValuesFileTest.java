@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -82,6 +83,7 @@ class ValuesFileTest {
     /** YAML takes these words for a boolean and for nothing. */
     @ParameterizedTest
     @ValueSource(strings = {"yes", "null"})
+    @Tag("thorough")
     void aListenerMayHaveAnyWordAsItsName(String name) {
         KafkaCluster cluster = KafkaCluster.named("shop").listeners(Listener.plaintext(name, 9092));
 

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Decorations in the manifests and the chart of a cluster. */
@@ -49,6 +50,7 @@ class DecorationsTest {
     }
 
     @Test
+    @Tag("thorough")
     void noneChangeNothing() {
         assertThat(Generator.manifests(CLUSTER, cluster -> Decorations.none())).isEqualTo(Generator.manifests(CLUSTER));
         assertThat(Generator.chart(CLUSTER, INFO, cluster -> Decorations.none()))

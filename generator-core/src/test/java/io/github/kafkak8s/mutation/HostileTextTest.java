@@ -33,6 +33,9 @@ import org.junit.jupiter.api.Test;
  * are those with a harmless text, but for the text itself.
  */
 class HostileTextTest {
+    /** Unless the run is thorough, only this share of the options is tried. */
+    private static final int ONE_OPTION_OF = 3;
+
     /** Each text that is no reference and no number takes one of them. */
     private static final List<String> HARMLESS = List.of(
             "harmless",
@@ -73,7 +76,8 @@ class HostileTextTest {
                 .collect(Collectors.groupingBy(text -> text.name() + text.path(), TreeMap::new, Collectors.toList()));
         Map<String, Integer> places = new HashMap<>();
         for (List<FreeText> same : byPlace.values()) {
-            if (Thorough.tries(places.merge(same.get(0).name(), 1, Integer::sum) - 1)) {
+            int place = places.merge(same.get(0).name(), 1, Integer::sum) - 1;
+            if (Thorough.tries(place) && Thorough.hasTurn(places.size(), ONE_OPTION_OF)) {
                 triedPlaces++;
                 tryAll(same);
             }

@@ -17,6 +17,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Real processes that write the same folder: killed at any time, and several at once. */
@@ -48,6 +49,7 @@ class KilledWritesTest extends OutputFolderCase {
     }
 
     @Test
+    @Tag("thorough")
     void buildsAtTheSameTimeWaitForEachOther() throws IOException, InterruptedException {
         int times = Thorough.rounds(50, 1000);
         ManyWrites.write(folder, 0);

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -58,6 +59,7 @@ class JvmStartTest {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("thorough")
     void javaTakesTheOptionsOfEachCollector(GarbageCollector collector) throws IOException, InterruptedException {
         KafkaCluster cluster = KafkaCluster.named("a")
                 .brokers(Brokers.of(3).garbageCollector(collector).jvmOption("-Xlog:gc*:stderr"));

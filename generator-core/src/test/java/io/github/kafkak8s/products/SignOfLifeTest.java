@@ -14,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLServerSocket;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -57,6 +58,7 @@ class SignOfLifeTest {
     /** An alert instead of a greeting would be an error in the log of the server, for each probe. */
     @ParameterizedTest
     @CsvSource({"RSA, TLSv1.2", "RSA, TLSv1.3", "EC, TLSv1.2", "EC, TLSv1.3"})
+    @Tag("thorough")
     void aTlsServerAgreesToTheGreeting(String algorithm, String version) throws Exception {
         try (SSLServerSocket server =
                 (SSLServerSocket) tls(algorithm).getServerSocketFactory().createServerSocket(0, 5, null)) {

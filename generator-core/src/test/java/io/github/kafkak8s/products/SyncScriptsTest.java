@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -218,6 +219,7 @@ class SyncScriptsTest {
     }
 
     @Test
+    @Tag("thorough")
     void itWaitsForThreeMinutesAtMost() throws IOException, InterruptedException {
         Files.createFile(root.resolve("run/in-sync"));
         answer("", WITHOUT_11);

@@ -13,8 +13,10 @@ import net.jqwik.api.EdgeCasesMode;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.Tag;
 
 /** Kafka accepts the server.properties of complete descriptions with random options. */
+@Tag("thorough")
 class RandomClusterReadTest {
     @Provide
     Arbitrary<KafkaCluster> clusters() {

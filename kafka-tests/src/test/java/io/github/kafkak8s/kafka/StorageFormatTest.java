@@ -3,6 +3,7 @@ package io.github.kafkak8s.kafka;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.github.kafkak8s.chart.Thorough;
 import io.github.kafkak8s.model.Brokers;
 import io.github.kafkak8s.model.KafkaCluster;
 import io.github.kafkak8s.model.KafkaVersion;
@@ -33,7 +34,9 @@ class StorageFormatTest {
     private Path folder;
 
     static Stream<PodFiles> servers() throws IOException {
-        return ServerFiles.all().stream().filter(PodFiles::isKraft);
+        return Thorough.some(
+                ServerFiles.all().stream().filter(PodFiles::isKraft).toList())
+                .stream();
     }
 
     @ParameterizedTest

@@ -55,6 +55,7 @@ class ChartGoalsIT {
     }
 
     @Test
+    @Tag("thorough")
     void eachOutputCanBeSwitchedOff() {
         Path output = project.resolve("target/kafka-k8s/orders");
 
@@ -123,6 +124,7 @@ class ChartGoalsIT {
 
     /** Helm's refusals cross its class loader. */
     @Test
+    @Tag("thorough")
     void valuesThatHelmCannotReadAreItsOwnMessage() throws IOException {
         Files.writeString(project.resolve("bad.yaml"), "brokers: [\n");
 

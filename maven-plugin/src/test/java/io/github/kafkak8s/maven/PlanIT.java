@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -115,6 +116,7 @@ class PlanIT {
     }
 
     @Test
+    @Tag("thorough")
     void whatIsNowhereIsSaid() {
         assertThat(plan("-Dkafka-k8s.before=no-such-branch").output())
                 .contains("kafka-k8s.before: \"no-such-branch\" is not a file, a folder, a description class");

@@ -20,6 +20,7 @@ import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.FeatureUpdate;
 import org.apache.kafka.clients.admin.UpdateFeaturesOptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -29,6 +30,7 @@ class FeatureLevelsTest {
     private Path folder;
 
     @Test
+    @Tag("thorough")
     void aNewClusterHasThemAndTakesThemAgain() throws IOException, InterruptedException, ExecutionException {
         KafkaVersion version = KafkaVersion.of(KafkaJars.version());
         assumeThat(version.line())
