@@ -16,7 +16,6 @@ import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -26,6 +25,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -70,15 +70,18 @@ class CombinedNodeMetricsTest {
                     .anyMatch(line ->
                             line.startsWith("kafka_server_socketserver_io_wait_ratio{listener=\"REPLICATION\""));
 
-            Map<String, Double> idle = whileBusy(cluster.brokers().get(0).address());
             String alert = Alerts.of(layout).stream()
                     .filter(one -> one.name().equals("KafkaRequestHandlersBusy"))
                     .findFirst()
                     .orElseThrow()
                     .expression();
-            String meter =
-                    used(alert).stream().filter(idle::containsKey).findFirst().orElseThrow();
+            String meter = used(alert).stream()
+                    .filter(idleNanos()::containsKey)
+                    .findFirst()
+                    .orElseThrow();
             double controller = alert.contains(" - count by (pod) (kafka_controller_") ? 1 : 0;
+            Map<String, Double> idle =
+                    whileBusy(cluster.brokers().get(0).address(), shares -> shares.get(meter) - controller < BUSY);
             assertThat(idle.get(meter) - controller).as("%s of %s", meter, idle).isLessThan(BUSY);
             assertThat(idle.get(IDLE + "requesthandleravgidlepercent"))
                     .as("includes the controller")
@@ -95,7 +98,8 @@ class CombinedNodeMetricsTest {
     }
 
     /** The share of time that request handlers are idle, by metric name, while clients overload the broker. */
-    private static Map<String, Double> whileBusy(String address) throws JMException, InterruptedException {
+    private static Map<String, Double> whileBusy(String address, Predicate<Map<String, Double>> isBusy)
+            throws JMException, InterruptedException {
         ExecutorService clients = Executors.newCachedThreadPool();
         try {
             for (int i = 0; i < 6; i++) {
@@ -104,7 +108,7 @@ class CombinedNodeMetricsTest {
             // The clients need some time to connect.
             long end = Patience.EXPECTED.deadline();
             Map<String, Double> idle = idleShares();
-            while (Collections.min(idle.values()) >= BUSY && System.nanoTime() < end) {
+            while (!isBusy.test(idle) && System.nanoTime() < end) {
                 idle = idleShares();
             }
             return idle;
