@@ -136,6 +136,8 @@
         <configuration>
           <!-- These tests wait for servers most of the time. -->
           <forkCount>3</forkCount>
+          <!-- This module has no classes of its own. In their place, the jar that pods run comes before the classes from javac. -->
+          <classesDirectory>../pod-programs/target/classes/io/github/kafkak8s/programs/provisioner.jar</classesDirectory>
           <classpathDependencyExcludes>
             <classpathDependencyExclude>org.apache.kafka:kafka-clients</classpathDependencyExclude>
           </classpathDependencyExcludes>

@@ -67,7 +67,7 @@
         <artifactId>exec-maven-plugin</artifactId>
         <executions>
           <execution>
-            <!-- Pods get these jars. The classes from javac serve only Error Prone and the tests. -->
+            <!-- Pods get these jars. The classes from javac serve only Error Prone and some tests. -->
             <id>program-jars</id>
             <phase>generate-resources</phase>
             <goals>

@@ -6,9 +6,11 @@ import io.github.kafkak8s.build.ProgramPacker;
 import io.github.kafkak8s.config.ProgramJar;
 import io.github.kafkak8s.golden.Samples;
 import io.github.kafkak8s.layout.Sha256;
+import io.github.kafkak8s.provisioner.Provisioner;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -23,5 +25,12 @@ class ProgramJarTest {
         byte[] compiled = ProgramPacker.jar(SOURCES, program.file().replace(".jar", ""));
 
         assertThat(Sha256.hex(compiled)).isEqualTo(program.sha256());
+    }
+
+    @Test
+    void theTestsRunThePackedProvisioner() {
+        assertThat(Provisioner.class.getProtectionDomain().getCodeSource().getLocation())
+                .asString()
+                .endsWith("/provisioner.jar");
     }
 }
