@@ -21,7 +21,6 @@ import java.util.Map;
 
 /** What Prometheus and Grafana read: a PodMonitor, a PrometheusRule, and a ConfigMap with a dashboard. */
 public final class MonitoringObjects {
-    /** By which the sidecar of Grafana's chart finds dashboards. */
     /** The label by which Grafana's sidecar finds dashboards. */
     public static final String DASHBOARD = "grafana_dashboard";
 
