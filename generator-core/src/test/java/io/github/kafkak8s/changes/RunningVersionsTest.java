@@ -11,6 +11,7 @@ import io.github.kafkak8s.model.ZooKeeper;
 import io.github.kafkak8s.model.pod.Image;
 import java.util.Map;
 import java.util.SortedMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** An update of the generator brings newer versions of Kafka and ZooKeeper, and restarts no pod. */
@@ -57,6 +58,7 @@ class RunningVersionsTest {
     }
 
     @Test
+    @Tag("thorough")
     void aChartThatIsRenderedWithoutManifestsKeepsBoth() {
         RunningVersions running = RunningVersions.of(Generator.chart(OLDER_ZOOKEEPER, ChartInfo.of("1.0.0")));
 

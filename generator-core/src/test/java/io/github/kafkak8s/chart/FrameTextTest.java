@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 /** What README.md and NOTES.txt promise is what the description makes. */
 class FrameTextTest {
     @Test
+    @Tag("thorough")
     void portsThatAreAddedAreOpen() {
         assertThat(notes("additions"))
                 .contains("Anyone can connect to the ports that the description adds: 19091 (grpc), 8080 (http).\n");
@@ -22,6 +23,7 @@ class FrameTextTest {
     }
 
     @Test
+    @Tag("thorough")
     void pagesHaveAWayIn() {
         assertThat(readme("companions"))
                 .contains("\n- the Secret `tsdb`\n- the Secret `ui`, with `password` and `username`\n");

@@ -24,6 +24,7 @@ class HeapShareTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"960Mi", "961Mi", "1234567k", "8Gi", "30719Mi", "30720Mi", "64Gi", "999Pi"})
+    @Tag("thorough")
     void theChartTakesTheSameShare(String memory) throws IOException {
         Brokers brokers = brokers(memory);
         HelmRun.Outcome outcome = render(memory);

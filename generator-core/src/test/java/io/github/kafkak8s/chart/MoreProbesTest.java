@@ -79,6 +79,7 @@ class MoreProbesTest {
 
     /** Only with many settings at random is a claim without a class seen beside one for all claims. */
     @Test
+    @Tag("thorough")
     void ordinaryDescriptionsAreExplained() {
         KafkaCluster cluster = KafkaCluster.named("my")
                 .coordination(KRaft.dedicated(3)

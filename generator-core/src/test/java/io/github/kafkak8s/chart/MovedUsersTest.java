@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What {@code helm upgrade} says before the Secret of a user moves to another namespace. */
+@Tag("thorough")
 class MovedUsersTest {
     @TempDir
     Path folder;

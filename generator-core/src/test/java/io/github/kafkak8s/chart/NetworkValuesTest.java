@@ -10,11 +10,13 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What the ready-made chart refuses about load balancers, IP families and meshes. */
+@Tag("thorough")
 class NetworkValuesTest {
     private static final String READY = "ready-chart";
     private static final String OUTSIDE = "externalAccess.enabled: true, externalAccess.domain: a.example, ";

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 class ParityTest {
     private static final long SEED = Long.getLong("parity.seed", 20_261_121);
-    private static final int RANDOM = Integer.getInteger("parity.random", Thorough.rounds(3, 400));
+    private static final int RANDOM = Integer.getInteger("parity.random", Thorough.rounds(4, 400));
     private static final int SWITCHED = Integer.getInteger("parity.switched", Thorough.rounds(1, 5));
     private static final String SELECTED = System.getProperty("parity.bases");
     static final List<String> NAMES =

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -58,6 +59,7 @@ class StorageChartTest {
     }
 
     @Test
+    @Tag("thorough")
     void documentsSayWhatBecomesOfClaimsAndVolumes() {
         Map<String, String> grown = ChartFolder.files("storage-grown");
         Map<String, String> classes = ChartFolder.files("storage-classes");

@@ -146,6 +146,7 @@ class SwitchUpgradeTest {
             externalAccess.enabled: true, externalAccess.type: Addresses, externalAccess.addresses: ['a:1', 'a:2', 'a:3'] | Keep the current values of externalAccess.
             externalAccess.enabled: true, externalAccess.domain: a.example, externalAccess.peers: [{ipBlock: {cidr: 10.0.0.0/8}}] | --set-json 'externalAccess.peers=[]'
             """)
+    @Tag("thorough")
     void accessFromOutsideNamesItsValues(String after, String advice) throws IOException {
         assertThat(String.join("\n", problems(OUTSIDE, TLS + ", " + after)))
                 .contains(advice, "add clients:kafka-broker:external to")
@@ -154,6 +155,7 @@ class SwitchUpgradeTest {
 
     @ParameterizedTest
     @CsvSource({"false, on", "true, off"})
+    @Tag("thorough")
     void tlsIsSwitchedWithABreak(boolean hadTls, String turned) throws IOException {
         String before = DEDICATED + (hadTls ? ", " + TLS : "");
         String after = DEDICATED + (hadTls ? "" : ", " + TLS);
@@ -211,6 +213,7 @@ class SwitchUpgradeTest {
     }
 
     @Test
+    @Tag("thorough")
     void theStepsOfABreakWorkAfterAScaleDown() throws IOException {
         String[] tokens = {"encryption:kafka", "fewer-brokers:kafka-broker:3", "clients:kafka-broker:client"};
         String after = DEDICATED + ", " + TLS;

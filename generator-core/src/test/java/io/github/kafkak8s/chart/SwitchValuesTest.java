@@ -170,6 +170,7 @@ class SwitchValuesTest {
     }
 
     @Test
+    @Tag("thorough")
     void aDescriptionWithOwnRulesNamesThemInItsChart() throws IOException {
         KafkaCluster cluster = KafkaCluster.named("own")
                 .metrics(Metrics.javaAgent())

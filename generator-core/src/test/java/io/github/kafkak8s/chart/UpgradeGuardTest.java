@@ -39,6 +39,7 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -124,6 +125,7 @@ class UpgradeGuardTest {
             tolerations    | {f:spec: {f:tolerations: {}}}
             topologySpread | {f:spec: {f:topologySpreadConstraints: {}}}
             """)
+    @Tag("thorough")
     void removingWhatHelmHasAddedRestartsPods(String value, String fields) throws IOException {
         List<HasMetadata> running = installed();
         PodTemplateSpec pod = spec(running, "payments-broker").getTemplate();

@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -114,6 +115,7 @@ class UpgradeLookupTest {
             users: [] | Warning: these users can still log in, because no Job runs without topics and users: a, b
             replicaCount: 5 | This upgrade adds brokers. As soon as they hold replicas, do not undo it with helm rollback
             """)
+    @Tag("thorough")
     void theNotesSayWhatTheUpgradeDoesToUsersAndBrokers(String values, String note) throws IOException {
         Combination running = SwitchPositions.set(
                 Combination.defaults(ChartBases.all().get("ready-chart")),

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -34,6 +35,7 @@ class UserValuesTest {
     }
 
     @Test
+    @Tag("thorough")
     void peersMustIncludeDescribedApplications() throws IOException {
         assertThat(refusal(ChartFolder.files("tenants"), ONLY_WEB.replace("web", "shop")))
                 .contains(

@@ -15,6 +15,7 @@ import io.github.kafkak8s.model.Namespace;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The Namespace that a description generates is decorated like other objects, and admits the pods of the cluster. */
@@ -23,6 +24,7 @@ class DecoratedNamespaceTest {
     private static final String LEVEL = "pod-security.kubernetes.io/enforce: ";
 
     @Test
+    @Tag("thorough")
     void labelsAndAnnotationsCanBeAdded() {
         Decorations mesh = Decorations.none()
                 .each(

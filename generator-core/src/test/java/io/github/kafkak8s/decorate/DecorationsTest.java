@@ -145,6 +145,7 @@ class DecorationsTest {
 
     /** A constant where a value of the chart has its place would take the value's effect away. */
     @Test
+    @Tag("thorough")
     void whatNoTemplateCanSayIsNamed() {
         Function<KafkaCluster, Decorations> decorations = cluster -> Decorations.none()
                 .each(

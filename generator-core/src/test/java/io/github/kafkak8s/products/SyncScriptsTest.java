@@ -259,6 +259,7 @@ class SyncScriptsTest {
 
     /** All of them find the partitions whole when a change reaches them at the same time. */
     @Test
+    @Tag("thorough")
     void poolsStopBrokersInTurn() throws IOException, InterruptedException {
         Files.createFile(root.resolve("run/in-sync"));
         for (int start = 0; start < 60; start += 25) {

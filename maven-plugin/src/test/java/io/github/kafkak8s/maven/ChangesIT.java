@@ -10,6 +10,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -131,6 +132,7 @@ class ChangesIT {
 
     /** An update of the plugin brings a newer Kafka, and must not restart pods. */
     @Test
+    @Tag("thorough")
     void aClusterKeepsTheKafkaThatItRunsUntilItsDescriptionNamesAnother() throws IOException {
         edit(".version(KafkaVersion.V4_3_1)", ".version(KafkaVersion.V4_2_0)");
         assertThat(run("generate", "-Dkafka-k8s.acceptedChanges=older-kafka:payments")

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -87,6 +88,7 @@ class ReactorIT {
 
     /** Both wrote the folder, one after the other or at the same time, and the second one won. */
     @Test
+    @Tag("thorough")
     void twoModulesDoNotReplaceEachOthersFolder() throws IOException {
         String deploy = "-Dkafka-k8s.outputDirectory=" + root.resolve("deploy");
         Files.writeString(root.resolve("two/src/main/java/com/example/Two.java"), CLUSTER.formatted("Two", "one"));

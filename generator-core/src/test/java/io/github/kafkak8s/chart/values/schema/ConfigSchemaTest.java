@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -53,6 +54,7 @@ class ConfigSchemaTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"3.9.1", "4.0.0", "4.3.1"})
+    @Tag("thorough")
     void everyKeyTakesTheSameAsADescription(String version) {
         BrokerKeys keys = BrokerKeys.of(KafkaVersion.of(version));
         Set<String> different = new TreeSet<>();
