@@ -234,8 +234,9 @@
           <!-- The tests of the chart take longest. At the end, one of them would run alone. -->
           <runOrder>alphabetical</runOrder>
           <environmentVariables>
-            <!-- Helm's library is written in Go. With fewer collections of garbage, its tests take an eighth less CPU time. -->
-            <GOGC>400</GOGC>
+            <!-- Helm's library is written in Go. With fewer collections of garbage, its tests take less CPU time. -->
+            <GOGC>off</GOGC>
+            <GOMEMLIMIT>400MiB</GOMEMLIMIT>
           </environmentVariables>
           <systemPropertyVariables>
             <!-- A folder for each run, so that no chart outlives a change. -->
@@ -459,7 +460,7 @@
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>exec-maven-plugin</artifactId>
             <configuration>
-              <!-- A JVM of its own: the one of Maven is told to compile little (.mvn/jvm.config). -->
+              <!-- A JVM of its own, without the options of Maven's JVM. -->
               <executable>${java.home}/bin/java</executable>
               <classpathScope>test</classpathScope>
             </configuration>
