@@ -13,7 +13,6 @@ import net.jqwik.api.Combinators;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
-import net.jqwik.api.Tag;
 import net.jqwik.api.lifecycle.AfterContainer;
 
 /** Whatever stands in the input, an import describes it or refuses it in its own words, and what it writes compiles. */
@@ -61,7 +60,6 @@ class HostileImportTest {
     }
 
     @Property(tries = 1500, seed = "20261221")
-    @Tag("thorough")
     void anImportDescribesOrRefuses(@ForAll("damaged") String objects) {
         AnyImport.of(objects, AnyImport.NODE_FILES)
                 .filter(result -> ++described % 40 == 0)
