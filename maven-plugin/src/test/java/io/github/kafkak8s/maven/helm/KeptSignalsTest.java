@@ -19,6 +19,8 @@ class KeptSignalsTest {
     void aProcessThatRenderedCanBeEnded() throws IOException, InterruptedException {
         Process process = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        // Newer JDKs otherwise print a warning before the expected line.
+                        "--enable-native-access=ALL-UNNAMED",
                         "-cp",
                         System.getProperty("java.class.path"),
                         RenderAndWait.class.getName())
