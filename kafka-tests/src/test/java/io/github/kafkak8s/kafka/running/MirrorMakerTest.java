@@ -2,16 +2,9 @@ package io.github.kafkak8s.kafka.running;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.kafkak8s.mirror.Comparison;
-import io.github.kafkak8s.model.KafkaCluster;
 import io.github.kafkak8s.model.companion.MirrorMaker;
 import io.github.kafkak8s.model.companion.MirrorMaker.Mechanism;
-import io.github.kafkak8s.model.listener.Certificates;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -33,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
  * previous test has ended.
  */
 @Tag("mirror")
+@Tag("thorough")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class MirrorMakerTest {
     private static final String USER = "mirror";
@@ -41,8 +35,8 @@ class MirrorMakerTest {
     @TempDir
     private static Path folder;
 
+    private static MirrorClusters clusters;
     private static SecuredBroker source;
-    private static SecuredBroker target;
     private static MirrorSide old;
     private static MirrorSide copy;
     private static MirrorShell pod;
@@ -50,20 +44,16 @@ class MirrorMakerTest {
 
     @BeforeAll
     static void start() throws Exception {
-        source = new SecuredBroker(Files.createDirectory(folder.resolve("old")));
-        target = new SecuredBroker(Files.createDirectory(folder.resolve("new")));
-        old = new MirrorSide(source);
-        copy = new MirrorSide(target);
+        clusters = new MirrorClusters(folder);
+        source = clusters.source;
+        old = clusters.old;
+        copy = clusters.copy;
         old.user(USER, PASSWORD);
         // The ACLs that the docs list.
         old.allow(USER, "TOPIC", "*", "READ", "DESCRIBE_CONFIGS");
         old.allow(USER, "GROUP", "*", "DESCRIBE");
         old.allow(USER, "CLUSTER", "kafka-cluster", "DESCRIBE");
         old.allow("shop", "TOPIC", "orders", "READ", "WRITE");
-        // In a rendered cluster, this certificate belongs to a super user.
-        copy.allow("CN=broker", "TOPIC", "*", "ALL");
-        copy.allow("CN=broker", "GROUP", "*", "ALL");
-        copy.allow("CN=broker", "CLUSTER", "kafka-cluster", "ALL");
         fill();
 
         MirrorMaker mirror = MirrorMaker.from(source.clients())
@@ -73,11 +63,11 @@ class MirrorMakerTest {
         for (String each : List.of("refresh.topics", "emit.checkpoints", "sync.group.offsets", "sync.topic.acls")) {
             mirror = mirror.config(each + ".interval.seconds", "1");
         }
-        pod = pod(mirror);
+        pod = clusters.pod(mirror);
         old.topic("filled", Map.of());
         copy.topic("filled", Map.of());
         copy.write("filled", System.currentTimeMillis(), List.of("after the switch"));
-        assertThat(compare("reach", source.admin(), Patience.EXPECTED.duration()))
+        assertThat(clusters.compare("reach", source.admin(), Patience.EXPECTED.duration()))
                 .contains("topics that have records already: filled.");
         copy.deleteBefore("filled", 1);
         mirrorMaker = pod.start("run", PASSWORD);
@@ -112,10 +102,7 @@ class MirrorMakerTest {
         if (mirrorMaker != null) {
             mirrorMaker.destroyForcibly().waitFor();
         }
-        old.close();
-        copy.close();
-        source.close();
-        target.close();
+        clusters.close();
     }
 
     @Test
@@ -141,10 +128,9 @@ class MirrorMakerTest {
 
     @Test
     @Order(2)
-    @Tag("thorough")
     void theScriptComparesWithBothKindsOfLogin() throws Exception {
-        MirrorShell certified =
-                pod(MirrorMaker.from(source.certified()).tls("ca").clientCertificate("user", "user.crt", "user.key"));
+        MirrorShell certified = clusters.pod(
+                MirrorMaker.from(source.certified()).tls("ca").clientCertificate("user", "user.crt", "user.key"));
         certified.file("etc/kafka-mirror/old-client/user.crt", source.authority());
         certified.file("etc/kafka-mirror/old-client/user.key", source.key());
 
@@ -158,20 +144,18 @@ class MirrorMakerTest {
 
     @Test
     @Order(3)
-    @Tag("thorough")
     void aWrongSourceGetsOneMessage() throws Exception {
         String closed = "localhost:" + new LocalPorts().of("nobody", "9092");
 
-        assertThat(compare("status", closed, Duration.ofSeconds(1)))
+        assertThat(clusters.compare("status", closed, Duration.ofSeconds(1)))
                 .isEqualTo("The old cluster at " + closed + " does not answer. Check the address, the NetworkPolicies,"
                         + " and whether the listener requires TLS or a login.\nexit code 2");
-        assertThat(compare("reach", target.admin(), Patience.EXPECTED.duration()))
+        assertThat(clusters.compare("reach", clusters.target.admin(), Patience.EXPECTED.duration()))
                 .startsWith("The old cluster is the new cluster itself");
     }
 
     @Test
     @Order(4)
-    @Tag("thorough")
     void anOpenTransactionAndARewoundGroupDiffer() throws Exception {
         old.begin("paid", "third");
         assertThat(status()).contains("Partitions with an open transaction in the old cluster: paid-0.");
@@ -209,7 +193,6 @@ class MirrorMakerTest {
 
     @Test
     @Order(6)
-    @Tag("thorough")
     void namesWhatMirrorMakerCannotCopy() throws Exception {
         copy.topic("strict", Map.of("message.timestamp.before.max.ms", "1000"));
         for (String topic : List.of("strict", "device-heartbeats", "__own")) {
@@ -228,7 +211,6 @@ class MirrorMakerTest {
 
     @Test
     @Order(7)
-    @Tag("thorough")
     void withoutMirrorMakerEverythingNewDiffers() throws Exception {
         mirrorMaker.destroy();
         mirrorMaker.waitFor();
@@ -250,22 +232,6 @@ class MirrorMakerTest {
 
     @Test
     @Order(8)
-    void namesWhatAPatternLeavesOutAndWhatOnlyTheNewClusterCompacts() throws Exception {
-        old.topic("events", Map.of());
-        copy.topic("events", Map.of("cleanup.policy", "compact"));
-        old.commit("console-consumer-1", "orders", 100);
-        MirrorMaker misspelt =
-                MirrorMaker.from(source.admin()).topics("(?!paid).*").groups("conect-sink|lagging|late");
-
-        assertThat(compare("status", misspelt, Patience.EXPECTED.duration()))
-                .contains(
-                        "Not copied, because topics(...) does not select them: paid.",
-                        "Not copied, because groups(...) does not select them: connect-sink.",
-                        "Warning: the new cluster keeps only the last record of each key (cleanup.policy) in: events.");
-    }
-
-    @Test
-    @Order(9)
     void anotherSourceIsRefused() throws Exception {
         assertThat(copy.topics())
                 .filteredOn(name -> name.startsWith("mm2-source-"))
@@ -275,18 +241,6 @@ class MirrorMakerTest {
         assertThat(status())
                 .startsWith("MirrorMaker has copied from another cluster before")
                 .endsWith("exit code 2");
-    }
-
-    private static MirrorShell pod(MirrorMaker mirror) throws IOException {
-        KafkaCluster cluster = KafkaCluster.named("copy")
-                .security(s -> s.certificates(Certificates.issuedBy("ca")))
-                .companions(mirror);
-        MirrorShell shell = new MirrorShell(Files.createTempDirectory(folder, "pod"), cluster, target.certified());
-        shell.file("etc/kafka-mirror/old-ca/ca.crt", source.authority());
-        shell.file("etc/kafka-tls/cluster/ca.crt", target.authority());
-        shell.file("etc/kafka-tls/cluster/tls.crt", target.authority());
-        shell.file("etc/kafka-tls/cluster/tls.key", target.key());
-        return shell;
     }
 
     private static String until(Predicate<String> expected) throws IOException, InterruptedException {
@@ -304,24 +258,6 @@ class MirrorMakerTest {
     }
 
     private static String status() throws IOException, InterruptedException {
-        return compare("status", source.admin(), Patience.EXPECTED.duration());
-    }
-
-    private static String compare(String command, String from, Duration patience)
-            throws IOException, InterruptedException {
-        return compare(command, MirrorMaker.from(from), patience);
-    }
-
-    /** Runs the comparison in this JVM, which is faster than the script, and without a password. */
-    private static String compare(String command, MirrorMaker mirror, Duration patience)
-            throws IOException, InterruptedException {
-        ByteArrayOutputStream output = new ByteArrayOutputStream();
-        int exitCode = new Comparison(
-                        pod(mirror).properties(),
-                        new PrintStream(output, true, StandardCharsets.UTF_8),
-                        Duration.ofMillis(500),
-                        patience)
-                .run(command);
-        return output.toString(StandardCharsets.UTF_8) + "exit code " + exitCode;
+        return clusters.compare("status", source.admin(), Patience.EXPECTED.duration());
     }
 }
