@@ -134,8 +134,6 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <!-- These tests wait for servers most of the time. -->
-          <forkCount>3</forkCount>
           <!-- This module has no classes of its own. In their place, the jar that pods run comes before the classes from javac. -->
           <classesDirectory>../pod-programs/target/classes/io/github/kafkak8s/programs/provisioner.jar</classesDirectory>
           <classpathDependencyExcludes>
@@ -154,6 +152,8 @@
             <configuration>
               <reportNameSuffix>kafka-4.4</reportNameSuffix>
               <groups>!mirror</groups>
+              <!-- These tests wait for servers half of the time. Each further JVM must load and compile Kafka again. -->
+              <forkCount>2</forkCount>
               <additionalClasspathDependencies>
                 <dependency>
                   <groupId>org.apache.kafka</groupId>

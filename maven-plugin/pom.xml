@@ -208,8 +208,6 @@
         <configuration>
           <!-- Failsafe itself no longer listens to skipTests. -->
           <skipITs>${skipTests}</skipITs>
-          <!-- A Maven keeps one core busy. -->
-          <forkCount>2</forkCount>
           <systemPropertyVariables>
             <rootDirectory>${rootDirectory}</rootDirectory>
             <build>${maven.build.timestamp}</build>
