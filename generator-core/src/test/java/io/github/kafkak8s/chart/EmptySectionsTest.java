@@ -8,18 +8,23 @@ import io.github.kafkak8s.yaml.Yaml;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collection;
+import java.util.List;
 import java.util.TreeSet;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** People put a # before each line of a section, and leave its name: YAML reads that as null. */
 class EmptySectionsTest {
     @TempDir
     Path folder;
 
+    static List<String> bases() {
+        return Thorough.some(List.of("ready-chart", "kraft-production", "zookeeper-production"));
+    }
+
     @ParameterizedTest
-    @ValueSource(strings = {"ready-chart", "kraft-production", "zookeeper-production"})
+    @MethodSource("bases")
     void anEmptySectionSetsNothing(String base) throws IOException {
         ChartFolder chart = ChartFolder.of(base, folder);
         Collection<String> paths = new TreeSet<>();

@@ -66,6 +66,7 @@ class FrameTextTest {
     }
 
     @Test
+    @Tag("thorough")
     void whereDataIsKeptIsSaidOfEachStatefulSet() {
         assertThat(readme("fast-disks"))
                 .contains("- Storage of ZooKeeper: in PersistentVolumeClaims.\n")
@@ -73,6 +74,7 @@ class FrameTextTest {
     }
 
     @Test
+    @Tag("thorough")
     void staticVolumesHaveNoSmallValuesAndNoImmutableOnes() {
         assertThat(readme("minikube-hostpath")).doesNotContain("small.yaml", "Values marked");
         assertThat(readme("combined")).contains("small.yaml", "Values marked");
@@ -92,6 +94,7 @@ class FrameTextTest {
     }
 
     @Test
+    @Tag("thorough")
     void whatIsNoValueIsFixed() {
         String priority = "- The PriorityClasses, because they differ between the pods.\n";
         String nodes = "- Preferred nodes,";
@@ -106,6 +109,7 @@ class FrameTextTest {
     }
 
     @Test
+    @Tag("thorough")
     void theMinimumThatKafkaKeepsHasItsCommand() {
         assertThat(notes("combined"))
                 .contains(

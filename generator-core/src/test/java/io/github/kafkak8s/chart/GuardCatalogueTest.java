@@ -101,7 +101,7 @@ class GuardCatalogueTest {
         List<Change> changes = new ArrayList<>(Catalogue.all());
         changes.addAll(furtherChanges());
         changes.addAll(logins());
-        changes.addAll(migrations());
+        changes.addAll(Thorough.some(migrations()));
         Map<String, Set<String>> expected = new TreeMap<>();
         changes.forEach(change -> expected.put(change.name(), refusedByGenerate(change)));
         expected.forEach((name, refused) -> ONLY_HELM.keySet().stream()

@@ -51,6 +51,7 @@ class HeapShareTest {
     }
 
     @Test
+    @Tag("thorough")
     void aHeapThatDoesNotHoldTheLogCleanerIsRefused() throws IOException {
         ChartFolder chart = ChartFolder.of("dev", folder);
 

@@ -36,6 +36,7 @@ class MoreProbesTest {
 
     /** The ready-made chart has most places behind switches. Without the proof of each branch, it would lose alerts and values. */
     @Test
+    @Tag("thorough")
     void fourteenProbesBehindSwitchesGiveTheReadyMadeChart() throws IOException {
         KafkaCluster cluster = ChartBases.all().get("ready-chart");
 

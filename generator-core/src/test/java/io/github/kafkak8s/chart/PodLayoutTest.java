@@ -27,6 +27,7 @@ class PodLayoutTest {
     }
 
     @Test
+    @Tag("thorough")
     void theTestRunsAsTheBrokersDo() {
         for (String base : List.of("additions", "layout")) {
             String shared = "{{- include \"kafka-k8s." + base + ".pod\" . | nindent ";
@@ -40,6 +41,7 @@ class PodLayoutTest {
     }
 
     @Test
+    @Tag("thorough")
     void whatIsAddedIsFixed() {
         String line = "- Extra containers, volumes, ports and host aliases of the pods.\n";
 
@@ -49,6 +51,7 @@ class PodLayoutTest {
 
     /** A second entry of one name would be refused by the API server. */
     @Test
+    @Tag("thorough")
     void variablesThatStandElsewhereCannotBeSet() {
         assertThat(ChartFolder.files("additions").get("values.schema.json")).contains("|NAMESPACE|");
         assertThat(ChartFolder.files("combined").get("values.schema.json")).doesNotContain("NAMESPACE");

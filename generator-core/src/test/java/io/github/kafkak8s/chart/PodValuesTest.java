@@ -107,6 +107,7 @@ class PodValuesTest {
     }
 
     @Test
+    @Tag("thorough")
     void anUpgradeNamesTheWayToAnotherAttributesClass() throws IOException {
         KafkaCluster cluster = ChartBases.all().get(BASE);
         Brokers slow = cluster.brokers().storage(Storage.claim(Size.gibibytes(100)));
@@ -122,6 +123,7 @@ class PodValuesTest {
     }
 
     @ParameterizedTest
+    @Tag("thorough")
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             broker    | Off      | []                                                                  |
             broker    | Recreate | [{containerName: '*', mode: 'Off'}]                                 |
@@ -161,6 +163,7 @@ class PodValuesTest {
     }
 
     @ParameterizedTest
+    @Tag("thorough")
     @CsvSource({"ScaledObject, StatefulSet", "HorizontalPodAutoscaler, statefulset"})
     void nothingChangesTheNumberOfPods(String kind, String target) throws IOException {
         String spec = "{scaleTargetRef: {kind: " + target + ", name: NAME-broker}}";

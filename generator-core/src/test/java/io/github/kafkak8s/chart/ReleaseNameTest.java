@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -76,6 +77,7 @@ class ReleaseNameTest {
 
     /** A headless Service often has the name of its StatefulSet. */
     @Test
+    @Tag("thorough")
     void theNameOfAServiceFixesNoOther() throws IOException {
         KafkaCluster cluster = KafkaCluster.named("kafka")
                 .coordination(KRaft.dedicated(3))
@@ -98,6 +100,7 @@ class ReleaseNameTest {
 
     /** Where the names of StatefulSets are fixed, those of Jobs are the longest. */
     @Test
+    @Tag("thorough")
     void jobsForTopicsNeedAShorterOne() throws IOException {
         ChartFolder named = ChartFolder.of("named", folder);
 

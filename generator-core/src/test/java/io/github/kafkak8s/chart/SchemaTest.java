@@ -266,6 +266,7 @@ class SchemaTest {
     }
 
     @ParameterizedTest
+    @Tag("thorough")
     @MethodSource("bases")
     void whatADescriptionNamesByDigestOnlyNeedsNoTag(String base) throws IOException {
         String tag = "image: {tag: \"\", digest: \"" + DIGEST + "\"}";

@@ -116,6 +116,7 @@ class SettingChecksTest {
     }
 
     @Test
+    @Tag("thorough")
     void peersOfCompanionsNeedNetworkPolicies() throws IOException {
         refuses("companions", "{networkPolicy: {enabled: false}}", "companions.kafbatUi.peers: have no effect");
     }
@@ -191,6 +192,7 @@ class SettingChecksTest {
     }
 
     @ParameterizedTest
+    @Tag("thorough")
     @CsvSource(
             delimiterString = " -> ",
             quoteCharacter = '`',

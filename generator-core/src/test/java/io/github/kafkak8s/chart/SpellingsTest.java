@@ -9,13 +9,14 @@ import io.github.kafkak8s.yaml.Yaml;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Values from --set-string and from templated files render as their plain spelling does. */
 class SpellingsTest {
@@ -55,8 +56,12 @@ class SpellingsTest {
         assertThat(outcome).isEqualTo(chart.render("shop", "web", plain));
     }
 
+    static List<String> bases() {
+        return Thorough.some(List.of("ready-chart", "companions", "external"));
+    }
+
     @ParameterizedTest
-    @ValueSource(strings = {"ready-chart", "companions", "external"})
+    @MethodSource("bases")
     void allFlagsAndNumbersCanBeTexts(String base) throws IOException {
         ChartFolder chart = ChartFolder.of(base, folder);
         Map<String, Object> texts = new HashMap<>();

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -182,6 +183,7 @@ class UmbrellaTest {
 
     /** Helm has one set of named templates for all of them. */
     @Test
+    @Tag("thorough")
     void twoChartsOfOneNameAreRefusedUnlessTheirTemplatesAreEqual() throws IOException {
         Map<String, String> other = new TreeMap<>(ChartFolder.files("unity-pixy"));
         other.replaceAll((path, text) -> path.equals("Chart.yaml") ? text.replace("1.2.3", "2.0.0") : text);

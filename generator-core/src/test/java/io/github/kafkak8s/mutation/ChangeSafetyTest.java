@@ -33,6 +33,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** No change of one component of a description costs records without a refusal, and none is refused for nothing. */
 class ChangeSafetyTest {
+    /** Unless the run is thorough, only this share of the components is tried. {@code ChangesPageTest} judges all known changes. */
+    private static final int ONE_COMPONENT_OF = 8;
+
     /** Left out, to be fast. */
     private static final Set<String> WITHOUT_DATA = Set.of(
             "CronJob",
@@ -70,7 +73,8 @@ class ChangeSafetyTest {
                     Mutants.of(base.getValue()).entrySet()) {
                 for (Object mutant : mutated.getValue()) {
                     KafkaCluster changed = (KafkaCluster) mutant;
-                    if (!Thorough.triesAt(places.getOrDefault(mutated.getKey(), 0) + 1)
+                    if (!Thorough.hasTurn(mutated.getKey().hashCode(), ONE_COMPONENT_OF)
+                            || !Thorough.triesAt(places.getOrDefault(mutated.getKey(), 0) + 1)
                             || !ChartSwitchRules.allProblems(changed).isEmpty()) {
                         continue;
                     }

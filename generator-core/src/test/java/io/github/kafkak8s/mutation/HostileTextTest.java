@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
  */
 class HostileTextTest {
     /** Unless the run is thorough, only this share of the options is tried. */
-    private static final int ONE_OPTION_OF = 3;
+    private static final int ONE_OPTION_OF = 6;
 
     /** Each text that is no reference and no number takes one of them. */
     private static final List<String> HARMLESS = List.of(

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.kafkak8s.Generator;
 import io.github.kafkak8s.chart.ChartInfo;
+import io.github.kafkak8s.chart.Thorough;
 import io.github.kafkak8s.model.Brokers;
 import io.github.kafkak8s.model.KRaft;
 import io.github.kafkak8s.model.KafkaCluster;
@@ -29,6 +30,9 @@ class GitTest {
     private static final KafkaCluster CLUSTER = KafkaCluster.named("orders").coordination(KRaft.dedicated(3));
 
     private static final Brokers MORE = Brokers.of(4);
+    /** Charts take seconds, and are merged like manifests. */
+    private static final List<String> FOLDERS = Thorough.some(List.of("manifests", "chart"));
+
     private static final Map<KafkaCluster, SortedMap<String, String>> CHARTS = new HashMap<>();
 
     @TempDir
@@ -46,7 +50,9 @@ class GitTest {
     void onlyTheInventoryIsInConflictAndTheNextRenderingHealsIt() throws IOException {
         merge(CLUSTER, CLUSTER.brokers(BROKERS.config(GitTest::retention)), CLUSTER.brokers(MORE));
         assertThat(git("diff", "--name-only", "--diff-filter=U").lines())
-                .containsExactly("chart/inventory.sha256", "manifests/inventory.sha256");
+                .containsExactlyInAnyOrderElementsOf(FOLDERS.stream()
+                        .map(folder -> folder + "/inventory.sha256")
+                        .toList());
         Path brokers = repository.resolve("manifests/60-statefulset-orders-controller.yaml");
         String text = Files.readString(brokers);
         Files.writeString(brokers, text + "# mine\n");
@@ -99,16 +105,16 @@ class GitTest {
     }
 
     private List<Outcome> render(KafkaCluster cluster) {
-        return List.of(
-                render("manifests", cluster, Generator.manifests(cluster)),
-                render("chart", cluster, CHARTS.computeIfAbsent(cluster, GitTest::chart)));
+        return FOLDERS.stream().map(folder -> render(folder, cluster)).toList();
     }
 
     private static SortedMap<String, String> chart(KafkaCluster cluster) {
         return Generator.chart(cluster, ChartInfo.of("1.0.0"));
     }
 
-    private Outcome render(String folder, KafkaCluster cluster, SortedMap<String, String> files) {
+    private Outcome render(String folder, KafkaCluster cluster) {
+        SortedMap<String, String> files =
+                folder.equals("chart") ? CHARTS.computeIfAbsent(cluster, GitTest::chart) : Generator.manifests(cluster);
         return new OutputFolder(repository.resolve(folder)).write(cluster, files, false);
     }
 

@@ -25,6 +25,7 @@ class KilledWritesTest extends OutputFolderCase {
     private static final int MOST_MILLISECONDS = 40;
 
     @Test
+    @Tag("thorough")
     void aKilledBuildLeavesAWholeFolder() throws IOException, InterruptedException {
         Random random = new Random();
         int unfinished = 0;

@@ -103,6 +103,7 @@ class ChangesIT {
 
     /** Kubernetes refuses them, and they matter only for new claims. */
     @Test
+    @Tag("thorough")
     void annotationsOfClaimTemplatesStayAsTheyRun() throws IOException {
         Path brokers = Path.of("payments/manifests/60-statefulset-payments-broker.yaml");
         Path deploy = project.resolve("deploy");

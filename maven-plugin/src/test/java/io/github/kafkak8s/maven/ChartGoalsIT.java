@@ -137,6 +137,7 @@ class ChartGoalsIT {
     }
 
     @Test
+    @Tag("thorough")
     void lintPassesTheChart() {
         MavenRun run = MavenRun.of(project, "kafka-k8s:lint");
 

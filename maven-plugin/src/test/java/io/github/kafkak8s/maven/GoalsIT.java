@@ -147,6 +147,7 @@ class GoalsIT {
     }
 
     @Test
+    @Tag("thorough")
     void twoClustersWithTheSameObjectsAreRefused() throws IOException {
         Path project = SampleProject.copy("dev", folder);
         Path sources = project.resolve("src/main/java/com/example/kafka");
@@ -167,6 +168,7 @@ class GoalsIT {
     }
 
     @Test
+    @Tag("thorough")
     void aFolderFollowsItsClassAndIsNoOtherOnes() throws IOException {
         Path project = SampleProject.copy("dev", folder);
         Path sources = project.resolve("src/main/java/com/example/kafka");

@@ -125,6 +125,7 @@ class PlanIT {
     }
 
     @Test
+    @Tag("thorough")
     void aFolderIsOfOneClusterOrOfSeveral() throws IOException {
         for (String folder : List.of("deploy", "deploy/payments", "deploy/payments/manifests")) {
             assertThat(plan("-Dkafka-k8s.before=" + folder).output()).as(folder).contains("nothing changes.");

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.kafkak8s.changes.catalogue.Catalogue;
 import io.github.kafkak8s.changes.catalogue.Change;
 import io.github.kafkak8s.changes.catalogue.Fate;
-import io.github.kafkak8s.chart.Thorough;
 import io.github.kafkak8s.kafka.KafkaJars;
 import io.github.kafkak8s.layout.Layout;
 import io.github.kafkak8s.model.KRaft;
@@ -17,14 +16,15 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Kafka reacts to each change in the catalogue as the catalogue predicts. Trying all changes takes minutes. {@code mvn verify} tries one
- * change of a single broker without dedicated controllers, and {@code mvn verify -Pthorough} tries all changes of such brokers. {@code
+ * Kafka reacts to each change in the catalogue as the catalogue predicts. Trying all changes takes minutes. {@code mvn verify
+ * -Pthorough} tries all changes of a single broker without dedicated controllers. With that profile, {@code
  * -Dchanges=.*} selects other changes by a pattern of their names. {@code ChangeSafetyTest} judges more changes in each build, without
  * Kafka.
  */
@@ -64,10 +64,11 @@ class OldFoldersTest {
         }
         // The changes are sorted by outcome, because Kafka takes long to report a failed start.
         changes.sort(Comparator.comparing(Change::fate));
-        return System.getProperty("changes") == null ? Thorough.some(changes) : changes;
+        return changes;
     }
 
     @ParameterizedTest(allowZeroInvocations = true)
+    @Tag("thorough")
     @MethodSource("changes")
     void kafkaStartsOnTheOldFolders(Change change) throws Exception {
         List<String> said = new ArrayList<>();

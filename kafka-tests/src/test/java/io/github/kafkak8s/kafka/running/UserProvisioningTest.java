@@ -10,6 +10,7 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -290,6 +291,7 @@ class UserProvisioningTest {
     }
 
     @Test
+    @Tag("thorough")
     void aWrongLoginFailsAtOnce() throws IOException, InterruptedException {
         billing().run("apply");
         String client = secrets.read("billing-kafka").get("client.properties");
