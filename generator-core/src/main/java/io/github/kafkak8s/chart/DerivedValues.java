@@ -1,5 +1,6 @@
 package io.github.kafkak8s.chart;
 
+import io.github.kafkak8s.config.NoRestart;
 import io.github.kafkak8s.chart.discovery.Derived;
 import io.github.kafkak8s.chart.discovery.Derived.Use;
 import io.github.kafkak8s.chart.discovery.Named;
@@ -275,10 +276,10 @@ final class DerivedValues {
     private void checksum(Named<KafkaCluster> file) {
         if (file.of().apply(base) instanceof String) {
             // Git on Windows checks templates out with CRLF. The files in pods have LF anyway.
-            String sum = "include \"" + file.name() + "\" $ | replace \"\\r\" \"\" | sha256sum";
+            String sum = "regexReplaceAll `" + NoRestart.LINES + "` (include \"" + file.name() + "\" $ | replace \"\\r\" \"\") \"\" | sha256sum";
             rows.add(new Derived<>(sum, "checksum", Type.TEXT, Use.ALWAYS, cluster -> {
                 Object text = file.of().apply(cluster);
-                return text == null ? null : digests.computeIfAbsent((String) text, Sha256::hex);
+                return text == null ? null : digests.computeIfAbsent((String) text, whole -> Sha256.hex(NoRestart.without(whole)));
             }));
         }
     }

@@ -1,5 +1,6 @@
 package io.github.kafkak8s.resources;
 
+import io.github.kafkak8s.config.NoRestart;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.github.kafkak8s.config.JmxExporterConfig;
@@ -38,7 +39,7 @@ public final class ConfigMaps {
         Map<String, String> annotations = new TreeMap<>();
         files.forEach((name, text) -> {
             if (!LIVE.contains(name)) {
-                annotations.put("checksum/" + name, Sha256.hex(JmxExporterConfig.restarting(text)));
+                annotations.put("checksum/" + name, Sha256.hex(NoRestart.without(JmxExporterConfig.restarting(text))));
             }
         });
         return annotations;
