@@ -91,7 +91,8 @@ class PoolsIT extends BrokersLife {
                 .containsOnly(false);
         assertThat(cluster().run(pod, "cat /notes/namespace").strip())
                 .isEqualTo(cluster().namespace());
-        assertThat(cluster().run(pod, "tr '\\0' ' ' </proc/1/cmdline")).contains("-XX:+UseSerialGC", "-De2e.pool=main");
+        assertThat(cluster().run(pod, "for pid in $(pidof java); do tr '\\0' ' ' </proc/$pid/cmdline; done"))
+                .contains("-XX:+UseSerialGC", "-De2e.pool=main");
     }
 
     @Test
