@@ -239,6 +239,11 @@ record KafkaPods(String namespace, String cluster) {
         return pod.getMetadata().getDeletionTimestamp() == null && Readiness.isPodReady(pod);
     }
 
+    /** Whether every pod is of the newest template and ready. */
+    boolean areReady() {
+        return areReady(pods());
+    }
+
     /** The pods themselves are asked, too: the status of a StatefulSet may still count one that is gone. */
     private boolean areReady(List<Pod> pods) {
         List<StatefulSet> sets = statefulSets();
