@@ -10,6 +10,8 @@ import java.util.Base64;
 public enum ProgramJar {
     /** The package {@code mirror}. */
     MIRROR("mirror.jar"),
+    /** The package {@code node}. */
+    NODE("node.jar"),
     /** The package {@code provisioner}. */
     PROVISIONER("provisioner.jar"),
     /** The package {@code sidecar}. */

@@ -35,8 +35,8 @@ public final class ProgramPacker {
     private static final List<String> IN_KAFKA_IMAGES = List.of("kafka-clients-", "jackson-");
 
     /** Each program's package, and the jars that the program may use. The sidecar runs in the JMX exporter's image. */
-    private static final Map<String, List<String>> LIBRARIES =
-            Map.of("mirror", IN_KAFKA_IMAGES, "provisioner", IN_KAFKA_IMAGES, "sidecar", List.of());
+    private static final Map<String, List<String>> LIBRARIES = Map.of(
+            "mirror", IN_KAFKA_IMAGES, "node", IN_KAFKA_IMAGES, "provisioner", IN_KAFKA_IMAGES, "sidecar", List.of());
 
     /** A zip file stores local time, without a zone. */
     private static final long TIME = LocalDateTime.of(1980, 2, 1, 12, 0)

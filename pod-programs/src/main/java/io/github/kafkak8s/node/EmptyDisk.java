@@ -1,0 +1,267 @@
+package io.github.kafkak8s.node;
+
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.ExecutionException;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.Node;
+import org.apache.kafka.common.TopicPartition;
+
+/**
+ * Keeps Kafka from starting on an empty disk while that could destroy the data of other nodes. Kafka treats a node as the same node
+ * after it has lost its disk. Such a node can become a leader, and the other nodes then truncate their logs to match its empty log.
+ */
+final class EmptyDisk {
+    /** The exit code with which a combined node must start as a controller only, and then wait again. */
+    static final int CONTROLLER_FIRST = 10;
+
+    private static final String IF_LOST = "Only if that data is lost for good";
+    private static final String ANYWAY = "To start anyway, which can delete records on the other brokers";
+    private static final int PAUSE_MILLIS = 1000;
+
+    private final LocalNode node;
+    private final Login login;
+    private final Optional<SSLContext> tls;
+    private final List<String> brokers;
+    private final Optional<Long> controllerPid;
+    private final PrintStream out;
+    private final Voters voters;
+    private final Greeting own;
+    private String printed = "";
+
+    /**
+     * @param brokers the addresses of the other brokers. A dedicated controller knows none.
+     * @param controllerPid the process that already runs this node as a controller only
+     */
+    EmptyDisk(LocalNode node, Login login, List<String> brokers, Optional<Long> controllerPid, PrintStream out) {
+        this.node = node;
+        this.login = login;
+        this.tls = login.tls();
+        this.brokers = brokers;
+        this.controllerPid = controllerPid;
+        this.out = out;
+        this.voters = new Voters(node.voters());
+        this.own = node.greeting(brokers.size() + 1);
+    }
+
+    /**
+     * Returns the exit code when Kafka may start.
+     *
+     * @param port of the startup probe. Once that probe has passed, Kubernetes runs the readiness probe.
+     */
+    int await(int port) throws IOException, InterruptedException {
+        boolean asVoter = node.isEmptyVoter() && controllerPid.isEmpty();
+        try (Peers peers = new Peers(own, tls)) {
+            if (asVoter) {
+                peers.listen(Connection.port(voters.addresses().get(own.id())));
+            }
+            if (node.isBroker()) {
+                peers.listen(port);
+            }
+            while (controllerPid.map(pid -> ProcessHandle.of(pid).isPresent()).orElse(true)) {
+                Peers.Round round = peers.greet(
+                        Stream.concat(voters.others(own), brokers.stream()).toList());
+                Optional<Integer> exitCode = asVoter ? asVoter(round, peers.recent()) : asBroker(round, peers.recent());
+                if (exitCode.isPresent()) {
+                    return exitCode.get();
+                }
+                Thread.sleep(PAUSE_MILLIS);
+            }
+            out.println("The controller in this pod has ended. Another empty controller may take its turn.");
+            return 1;
+        } finally {
+            Files.deleteIfExists(node.runFile("waiting"));
+            Files.deleteIfExists(node.runFile("start-empty"));
+        }
+    }
+
+    private Optional<Integer> asVoter(Peers.Round round, Map<Integer, Greeting> recent)
+            throws IOException, InterruptedException {
+        if (voters.areAllEmpty(recent)) {
+            return node.usesZooKeeper() || Voters.areAllBrokersEmpty(recent.values())
+                    ? start("the cluster is new")
+                    : waitUnlessOverridden(
+                            "all brokers to report an empty disk too. No controller has metadata, so Kafka would discard the"
+                                    + " brokers' topics. If the cluster is not new, restore the disk of a controller",
+                            "To start without topics");
+        }
+        if (hasLeader(round)) {
+            return asBroker(round, recent);
+        }
+        if (voters.isNeeded(own, round) || isOverridden()) {
+            node.countAttempt();
+            if (!node.isBroker()) {
+                return start("the other controllers need its vote");
+            }
+            node.writeControllerSettings();
+            out.println("This node starts as a controller only, because the other controllers need its vote.");
+            return Optional.of(CONTROLLER_FIRST);
+        }
+        List<String> absent = voters.absent(own, round);
+        return absent.isEmpty()
+                ? waitUnlessOverridden(
+                        "the other controllers to elect a leader", "To vote anyway, which can lose all topics")
+                : waitUnlessOverridden(
+                        pods(absent) + ", which may have metadata that no other controller has", IF_LOST);
+    }
+
+    /** The high watermark shows that a majority has copied the leader's log. Only then can an empty voter do no harm. */
+    private boolean hasLeader(Peers.Round round) throws InterruptedException {
+        List<String> running = running(round, node.isBroker() ? brokers.stream() : voters.others(own));
+        // The request would wait for its timeout without a leader, and a leader needs the vote of another node.
+        if (running.isEmpty()
+                || running(round, voters.others(own)).size()
+                        < Math.min(2, voters.addresses().size() - 1)) {
+            return false;
+        }
+        try (Replication kafka = new Replication(login.admin(node.isBroker(), running))) {
+            return kafka.quorum().highWatermark() > 0;
+        } catch (ExecutionException | KafkaException noLeader) {
+            return false;
+        }
+    }
+
+    private Optional<Integer> asBroker(Peers.Round round, Map<Integer, Greeting> recent)
+            throws IOException, InterruptedException {
+        if (!node.isEmptyBroker()) {
+            return start("the other nodes have the metadata");
+        }
+        List<String> running = running(round, brokers.stream());
+        if (!running.isEmpty()) {
+            try (Replication kafka = new Replication(login.admin(true, running))) {
+                return afterOtherLeaders(kafka, recent);
+            } catch (ExecutionException | KafkaException | IOException failed) {
+                return waitUnlessOverridden(
+                        "an answer from the other brokers (" + Replication.reason(failed) + ")", ANYWAY);
+            }
+        }
+        // Empty controllers must hear from this broker before they start.
+        if (!node.isVoter()
+                && !voters.addresses().isEmpty()
+                && running(round, voters.others(own)).isEmpty()) {
+            return waitUnlessOverridden("a controller", ANYWAY);
+        }
+        List<Greeting> waiting =
+                recent.values().stream().filter(Greeting::isBroker).toList();
+        if (waiting.size() > brokers.size()
+                && (own.hasPartitions() || waiting.stream().noneMatch(Greeting::hasPartitions))) {
+            return start("no other broker has more to offer");
+        }
+        List<String> absent = brokers.stream()
+                .filter(broker -> !round.waiting().containsKey(broker))
+                .toList();
+        return waitUnlessOverridden(
+                (absent.isEmpty() ? "another broker" : pods(absent))
+                        + ", which may have records that Kafka would delete",
+                IF_LOST);
+    }
+
+    /** Kafka elects only a replica that was in sync last. So a partition is safe when it has a leader, and this broker is not in sync. */
+    private Optional<Integer> afterOtherLeaders(Replication kafka, Map<Integer, Greeting> recent)
+            throws IOException, ExecutionException, InterruptedException {
+        Set<Integer> empty = recent.values().stream()
+                .filter(other -> !other.hasPartitions())
+                .map(Greeting::id)
+                .collect(Collectors.toSet());
+        List<Partition> atRisk = kafka.partitions(one -> one.replicas().contains(own.id())
+                && (!one.hasLeader() || one.inSync().contains(own.id()))
+                && !holders(one, empty).isEmpty()
+                && !node.has(one.name()));
+        if (atRisk.isEmpty()) {
+            return start("it cannot become the leader of a partition that another broker has");
+        }
+        Map<Integer, Node> running = kafka.admin().describeCluster().nodes().get().stream()
+                .collect(Collectors.toMap(Node::id, broker -> broker));
+        Set<TopicPartition> moving = kafka.moves().keySet();
+        boolean isOverridden = isOverridden();
+        Set<Integer> absent = new TreeSet<>();
+        List<Partition> electable = new ArrayList<>();
+        List<Partition> undecided = new ArrayList<>();
+        for (Partition partition :
+                atRisk.stream().filter(one -> !one.hasLeader()).toList()) {
+            List<Integer> holders = holders(partition, empty);
+            List<Integer> present =
+                    holders.stream().filter(running::containsKey).toList();
+            if (present.isEmpty() || (present.size() < holders.size() && !isOverridden)) {
+                holders.stream().filter(id -> !present.contains(id)).forEach(absent::add);
+            } else if (present.size() > 1 && (login.needsPassword() || moving.contains(partition.name()))) {
+                // Connection cannot log in, and another order of the replicas would end a reassignment.
+                undecided.add(partition);
+            } else {
+                electable.add(partition);
+            }
+        }
+        // Kafka notices within seconds that this broker is gone. Until then, it cannot elect another leader.
+        if (running.containsKey(own.id())) {
+            return waitFor("Kafka to notice that it has stopped.");
+        }
+        try (Elections elections = new Elections(kafka, running, tls, out)) {
+            elections.hold(electable);
+        }
+        if (!undecided.isEmpty()) {
+            return waitUnlessOverridden(
+                    "a leader for " + Partition.some(undecided) + ". It cannot compare the replicas. In another broker,"
+                            + " run kafka-leader-election.sh --election-type unclean, which elects the first running replica",
+                    ANYWAY);
+        }
+        if (absent.isEmpty() || (isOverridden && !electable.isEmpty())) {
+            return waitFor("new leaders of its partitions.");
+        }
+        return waitUnlessOverridden(
+                "the brokers " + absent + ", which may have the newest records of " + Partition.some(atRisk), IF_LOST);
+    }
+
+    /** The other brokers that may have records of a partition. */
+    private List<Integer> holders(Partition partition, Set<Integer> empty) {
+        return partition.replicas().stream()
+                .filter(id -> id != own.id() && !empty.contains(id))
+                .toList();
+    }
+
+    private static List<String> running(Peers.Round round, Stream<String> addresses) {
+        return addresses.filter(round.running()::contains).toList();
+    }
+
+    private static String pods(List<String> addresses) {
+        return addresses.stream()
+                .map(address -> address.replaceFirst("[.].*", ""))
+                .collect(Collectors.joining(" and "));
+    }
+
+    private boolean isOverridden() {
+        return Files.exists(node.runFile("start-empty"));
+    }
+
+    private Optional<Integer> start(String reason) {
+        out.println("Kafka starts with an empty disk, because " + reason + ".");
+        return Optional.of(0);
+    }
+
+    /** @param condition says when a person should override the wait, or what that costs */
+    private Optional<Integer> waitUnlessOverridden(String reason, String condition) throws IOException {
+        return isOverridden()
+                ? start("somebody has created start-empty")
+                : waitFor(reason + ". " + condition + ", run in this pod: touch " + node.runFile("start-empty"));
+    }
+
+    /** Logs each reason once. The readiness probe prints the file, which puts the reason into the pod's events. */
+    private Optional<Integer> waitFor(String reason) throws IOException {
+        String line = "This pod has an empty disk, and waits for " + reason;
+        if (!line.equals(printed)) {
+            printed = line;
+            out.println(line);
+            Files.writeString(node.runFile("waiting"), line + "\n");
+        }
+        return Optional.empty();
+    }
+}

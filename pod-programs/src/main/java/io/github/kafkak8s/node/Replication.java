@@ -1,0 +1,120 @@
+package io.github.kafkak8s.node;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.function.Predicate;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ListTopicsOptions;
+import org.apache.kafka.clients.admin.PartitionReassignment;
+import org.apache.kafka.clients.admin.QuorumInfo;
+import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.common.KafkaFuture;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
+
+/** Asks Kafka which replicas and voters are in sync. An answer is the problem in one line, or empty if there is none. */
+record Replication(Admin admin) implements AutoCloseable {
+    private static final int TOPICS_AT_ONCE = 1000;
+
+    /** The quorum writes all the time, so a voter that has caught up may still lack a few records. */
+    private static final int MOST_LAG = 100;
+
+    /** Names the partitions that a broker must still copy. */
+    Optional<String> behind(int broker) throws ExecutionException, InterruptedException {
+        return underReplicated(
+                "not yet in sync: ",
+                one -> one.replicas().contains(broker) && !one.inSync().contains(broker));
+    }
+
+    /** Names the partitions that lack a replica, and would lose another one if the broker stopped. */
+    Optional<String> needed(int broker) throws ExecutionException, InterruptedException {
+        return underReplicated("still needed for ", one -> one.inSync().contains(broker));
+    }
+
+    Optional<String> underReplicated() throws ExecutionException, InterruptedException {
+        return underReplicated("under-replicated: ", one -> true);
+    }
+
+    /** As for kafka-topics.sh, a replica that a reassignment adds is not missing. */
+    private Optional<String> underReplicated(String words, Predicate<Partition> counts)
+            throws ExecutionException, InterruptedException {
+        List<Partition> found = partitions(
+                counts.and(one -> one.inSync().size() < one.replicas().size()));
+        if (!found.isEmpty()) {
+            Map<TopicPartition, PartitionReassignment> moves = moves();
+            found.removeIf(one -> moves.containsKey(one.name())
+                    && one.inSync().size()
+                                    + moves.get(one.name()).addingReplicas().size()
+                            >= one.replicas().size());
+        }
+        return found.isEmpty() ? Optional.empty() : Optional.of(words + Partition.some(found));
+    }
+
+    Optional<String> behindTheQuorum(int controller) throws ExecutionException, InterruptedException {
+        QuorumInfo quorum = quorum();
+        for (QuorumInfo.ReplicaState voter : quorum.voters()) {
+            if (voter.replicaId() == controller) {
+                long lag = quorum.highWatermark() - voter.logEndOffset();
+                return voter.logEndOffset() >= 0 && lag < MOST_LAG
+                        ? Optional.empty()
+                        : Optional.of("not yet in the quorum: " + lag + " records behind");
+            }
+        }
+        return Optional.of("not yet in the quorum: its voters do not include " + controller);
+    }
+
+    /** Only the leader of the quorum answers this. */
+    QuorumInfo quorum() throws ExecutionException, InterruptedException {
+        return admin.describeMetadataQuorum().quorumInfo().get();
+    }
+
+    Map<TopicPartition, PartitionReassignment> moves() throws ExecutionException, InterruptedException {
+        return admin.listPartitionReassignments().reassignments().get();
+    }
+
+    /** Describes the topics in parts, and keeps only the wanted partitions. */
+    List<Partition> partitions(Predicate<Partition> wanted) throws ExecutionException, InterruptedException {
+        List<String> topics = List.copyOf(admin.listTopics(new ListTopicsOptions().listInternal(true))
+                .names()
+                .get());
+        List<Partition> found = new ArrayList<>();
+        for (int from = 0; from < topics.size(); from += TOPICS_AT_ONCE) {
+            List<String> part = topics.subList(from, Math.min(topics.size(), from + TOPICS_AT_ONCE));
+            for (KafkaFuture<TopicDescription> answer :
+                    admin.describeTopics(part).topicNameValues().values()) {
+                try {
+                    TopicDescription topic = answer.get();
+                    topic.partitions().stream()
+                            .map(info -> Partition.of(topic.name(), info))
+                            .filter(wanted)
+                            .forEach(found::add);
+                } catch (ExecutionException failed) {
+                    // Somebody may have deleted the topic meanwhile.
+                    if (!(failed.getCause() instanceof UnknownTopicOrPartitionException)) {
+                        throw failed;
+                    }
+                }
+            }
+        }
+        return found;
+    }
+
+    /** The first line of the innermost message. */
+    static String reason(Throwable failed) {
+        return failed.getCause() != null
+                ? reason(failed.getCause())
+                : String.valueOf(failed.getMessage() == null ? failed : failed.getMessage())
+                        .lines()
+                        .findFirst()
+                        .orElse("");
+    }
+
+    @Override
+    public void close() {
+        admin.close(Duration.ZERO);
+    }
+}

@@ -1,0 +1,61 @@
+package io.github.kafkak8s.node;
+
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * Decides whether an empty voter may start while the quorum has no leader. An empty voter votes for any candidate, so the empty voters
+ * that run must never be a majority by themselves.
+ *
+ * @param addresses of all voters, by id
+ */
+record Voters(Map<Integer, String> addresses) {
+    /**
+     * A voter that crashes lets the next one try. Kafka crashes if it starts empty while the others still take it for their leader.
+     */
+    private static final Comparator<Greeting> TURN = Comparator.comparing((Greeting voter) -> !voter.hasMetadata())
+            .thenComparingInt(Greeting::attempts)
+            .thenComparingInt(Greeting::id);
+
+    /** Whether no voter has any metadata. */
+    boolean areAllEmpty(Map<Integer, Greeting> recent) {
+        return addresses.keySet().stream()
+                .allMatch(id -> recent.containsKey(id) && !recent.get(id).hasMetadata());
+    }
+
+    /** Whether no broker has any data. Brokers would discard their partitions if a quorum without metadata took over. */
+    static boolean areAllBrokersEmpty(Collection<Greeting> recent) {
+        List<Greeting> brokers = recent.stream().filter(Greeting::isBroker).toList();
+        return !brokers.isEmpty()
+                && brokers.stream().allMatch(broker -> broker.hasNothing() && broker.brokers() <= brokers.size());
+    }
+
+    /** The other voters that neither run nor wait. Each of them may have the newest metadata. */
+    List<String> absent(Greeting own, Peers.Round round) {
+        return others(own)
+                .filter(address ->
+                        !round.running().contains(address) && !round.waiting().containsKey(address))
+                .toList();
+    }
+
+    /**
+     * Whether this voter is one of the fewest that make a majority with the running voters. Such a majority can only elect a leader
+     * that has the metadata of each running voter.
+     */
+    boolean isNeeded(Greeting own, Peers.Round round) {
+        long ahead = others(own)
+                .filter(address -> !round.waiting().containsKey(address)
+                        || TURN.compare(round.waiting().get(address), own) < 0)
+                .count();
+        return absent(own, round).isEmpty() && ahead <= addresses.size() / 2;
+    }
+
+    Stream<String> others(Greeting own) {
+        return addresses.entrySet().stream()
+                .filter(voter -> voter.getKey() != own.id())
+                .map(Map.Entry::getValue);
+    }
+}
