@@ -1,6 +1,5 @@
 package io.github.kafkak8s.chart;
 
-import io.github.kafkak8s.config.NoRestart;
 import io.github.kafkak8s.chart.discovery.Derived;
 import io.github.kafkak8s.chart.discovery.Derived.Use;
 import io.github.kafkak8s.chart.discovery.Named;
@@ -14,6 +13,7 @@ import io.github.kafkak8s.chart.values.GlobalValues;
 import io.github.kafkak8s.chart.values.ImageValues;
 import io.github.kafkak8s.chart.values.trees.Trees;
 import io.github.kafkak8s.config.EffectiveConfig;
+import io.github.kafkak8s.config.NoRestart;
 import io.github.kafkak8s.config.PropertiesText;
 import io.github.kafkak8s.config.ServerProperties;
 import io.github.kafkak8s.config.provisioning.FeaturesFile;
@@ -51,6 +51,8 @@ final class DerivedValues {
     private static final Set<String> OF_ONE_ROLE = Set.of(
             "certificates.sh",
             "facts.properties",
+            "functions.sh",
+            "guard.sh",
             "jmx-exporter.yaml",
             "ready.sh",
             "server.properties",
@@ -276,10 +278,13 @@ final class DerivedValues {
     private void checksum(Named<KafkaCluster> file) {
         if (file.of().apply(base) instanceof String) {
             // Git on Windows checks templates out with CRLF. The files in pods have LF anyway.
-            String sum = "regexReplaceAll `" + NoRestart.LINES + "` (include \"" + file.name() + "\" $ | replace \"\\r\" \"\") \"\" | sha256sum";
+            String sum = "regexReplaceAll `" + NoRestart.LINES + "` (include \"" + file.name()
+                    + "\" $ | replace \"\\r\" \"\") \"\" | sha256sum";
             rows.add(new Derived<>(sum, "checksum", Type.TEXT, Use.ALWAYS, cluster -> {
                 Object text = file.of().apply(cluster);
-                return text == null ? null : digests.computeIfAbsent((String) text, whole -> Sha256.hex(NoRestart.without(whole)));
+                return text == null
+                        ? null
+                        : digests.computeIfAbsent((String) text, whole -> Sha256.hex(NoRestart.without(whole)));
             }));
         }
     }

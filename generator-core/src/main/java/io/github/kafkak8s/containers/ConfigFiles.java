@@ -12,6 +12,7 @@ import io.github.kafkak8s.model.Metrics;
 import io.github.kafkak8s.model.companion.Companion;
 import io.github.kafkak8s.scripts.CertificateScript;
 import io.github.kafkak8s.scripts.Functions;
+import io.github.kafkak8s.scripts.GuardScript;
 import io.github.kafkak8s.scripts.ReadyScript;
 import io.github.kafkak8s.scripts.StartScripts;
 import io.github.kafkak8s.scripts.StopScript;
@@ -58,6 +59,7 @@ public final class ConfigFiles {
             files.put("zoo.cfg", () -> ZooKeeperConfig.of(podSet));
             return files;
         }
+        files.put(GuardScript.FILE, () -> GuardScript.of(podSet));
         files.put(SyncScripts.READY, () -> ReadyScript.of(podSet));
         if (AdminConfig.isFor(podSet)) {
             files.put(AdminConfig.FILE, () -> AdminConfig.of(podSet));

@@ -1,14 +1,16 @@
 package io.github.kafkak8s.resources;
 
-import io.github.kafkak8s.config.NoRestart;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.github.kafkak8s.config.JmxExporterConfig;
+import io.github.kafkak8s.config.NoRestart;
+import io.github.kafkak8s.config.ProgramJar;
 import io.github.kafkak8s.containers.JmxExporter;
 import io.github.kafkak8s.layout.PodSet;
 import io.github.kafkak8s.layout.RenderedFormat;
 import io.github.kafkak8s.layout.Sha256;
 import io.github.kafkak8s.scripts.Functions;
+import io.github.kafkak8s.scripts.GuardScript;
 import io.github.kafkak8s.scripts.SyncScripts;
 import java.util.List;
 import java.util.Map;
@@ -19,15 +21,19 @@ import java.util.TreeMap;
 public final class ConfigMaps {
     /** Files whose change restarts no pod. */
     private static final List<String> LIVE =
-            List.of(RenderedFormat.FILE, SyncScripts.READY, SyncScripts.STOP, Functions.FILE);
+            List.of(RenderedFormat.FILE, SyncScripts.READY, SyncScripts.STOP, Functions.FILE, GuardScript.FILE);
 
     private ConfigMaps() {}
 
     static HasMetadata of(PodSet podSet, SortedMap<String, String> files) {
+        Map<String, String> programs = new TreeMap<>(JmxExporter.programs(podSet));
+        if (podSet.isKafka()) {
+            programs.put(ProgramJar.NODE.file(), ProgramJar.NODE.base64());
+        }
         return new ConfigMapBuilder()
                 .withMetadata(Meta.of(podSet, podSet.configMap()))
                 .withData(files)
-                .withBinaryData(JmxExporter.programs(podSet))
+                .withBinaryData(programs)
                 .build();
     }
 

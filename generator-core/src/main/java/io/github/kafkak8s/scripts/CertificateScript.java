@@ -1,5 +1,6 @@
 package io.github.kafkak8s.scripts;
 
+import io.github.kafkak8s.config.NoRestart;
 import io.github.kafkak8s.config.security.AdminConfig;
 import io.github.kafkak8s.config.security.TlsConfig;
 import io.github.kafkak8s.layout.Layout;
@@ -63,6 +64,9 @@ public final class CertificateScript {
                 .when("RESTARTS", ofCluster && podSet.isWithKRaft())
                 .when("BROKER", broker)
                 .with("DESCRIBE_REPLICATION", NodeTools.describeReplication(podSet))
+                .with("NO_RESTART", NoRestart.MARK)
+                .with("CONFIG_DIR", PodPaths.CONFIG_DIR)
+                .with("ASK_WHOLE", NodeTools.ask(podSet, "whole"))
                 .with("AND_SERVES_EACH", served(podSet, port))
                 .text();
     }

@@ -1,6 +1,8 @@
 package io.github.kafkak8s.scripts;
 
+import io.github.kafkak8s.config.ProgramJar;
 import io.github.kafkak8s.config.security.AdminConfig;
+import io.github.kafkak8s.layout.PodPaths;
 import io.github.kafkak8s.layout.PodSet;
 import io.github.kafkak8s.layout.Port;
 import io.github.kafkak8s.model.listener.SecurityProtocol;
@@ -36,6 +38,11 @@ public final class Functions {
     public static String of(PodSet podSet) {
         boolean broker = podSet.kind() == PodSet.Kind.BROKER;
         return TextFile.of(Functions.class, FILE)
+                .with("JAR", PodPaths.CONFIG_DIR + "/" + ProgramJar.NODE.file())
+                .with("TLS", isKafkaWithTls(podSet))
+                .with("RUN_DIR", PodPaths.RUN_DIR)
+                .with("SILENT", ReadyScript.SILENT)
+                .with("ASK_HANGS", podSet.isKafka() ? NodeTools.ask(podSet, "hangs") : "")
                 .with("DOMAIN", podSet.domain())
                 .when("KAFKA", podSet.isKafka())
                 .with("ID", podSet.isKafka() ? NodeTools.id(podSet) : "")
@@ -62,9 +69,12 @@ public final class Functions {
         if (!podSet.isKafka()) {
             return podSet.layout().isZooKeeperEncrypted() ? CLIENT_HELLO : "echo srvr";
         }
-        return Set.of(SecurityProtocol.SSL, SecurityProtocol.SASL_SSL)
-                        .contains(AdminConfig.own(podSet).protocol())
-                ? CLIENT_HELLO
-                : API_VERSIONS;
+        return isKafkaWithTls(podSet) ? CLIENT_HELLO : API_VERSIONS;
+    }
+
+    private static boolean isKafkaWithTls(PodSet podSet) {
+        return podSet.isKafka()
+                && Set.of(SecurityProtocol.SSL, SecurityProtocol.SASL_SSL)
+                        .contains(AdminConfig.own(podSet).protocol());
     }
 }

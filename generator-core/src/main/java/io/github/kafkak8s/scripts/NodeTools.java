@@ -27,6 +27,14 @@ final class NodeTools {
         return "$(echo " + each + " | cut -d ' ' -f $((${POD_NAME##*-} + 1)))";
     }
 
+    /** A command of {@code node.jar}, for a script that has read {@code functions.sh}. */
+    static String ask(PodSet podSet, String command) {
+        boolean broker = podSet.kind() == PodSet.Kind.BROKER;
+        String server = "io.github.kafkak8s.node.NodeTool " + command
+                + (broker ? " --bootstrap-server" : " --bootstrap-controller");
+        return tool(podSet, "kafka-run-class", server, "--id \"$id\"");
+    }
+
     /** The command that lists a broker's under-replicated partitions, or the lag of a controller's quorum. */
     static String describeReplication(PodSet podSet) {
         return podSet.kind() == PodSet.Kind.BROKER

@@ -20,7 +20,8 @@ public final class ReadyScript {
                 .with("CONFIG_DIR", PodPaths.CONFIG_DIR)
                 .with("IN_SYNC", SyncScripts.IN_SYNC)
                 .with("SILENT", SILENT)
-                .with("DESCRIBE_REPLICATION", NodeTools.describeReplication(podSet))
+                .with("WAITING", GuardScript.WAITING)
+                .with("ASK_IN_SYNC", NodeTools.ask(podSet, "in-sync"))
                 .text();
     }
 }

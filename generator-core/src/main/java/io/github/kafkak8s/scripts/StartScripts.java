@@ -2,6 +2,7 @@ package io.github.kafkak8s.scripts;
 
 import io.github.kafkak8s.config.JmxExporterConfig;
 import io.github.kafkak8s.config.LoggingConfig;
+import io.github.kafkak8s.config.NoRestart;
 import io.github.kafkak8s.config.ServerProperties;
 import io.github.kafkak8s.config.security.InheritedLogins;
 import io.github.kafkak8s.config.security.PlainLogins;
@@ -96,6 +97,7 @@ public final class StartScripts {
         TextFile script = script("start.sh", podSet)
                 .with("IN_SYNC", SyncScripts.IN_SYNC)
                 .with("RUN_DIR", PodPaths.RUN_DIR)
+                .with("NO_RESTART", NoRestart.MARK)
                 .when("ADVERTISES", perPod.contains(ServerProperties.ADVERTISED))
                 .with("DOMAIN", podSet.domain())
                 .when("RACK_IS_ZONE", Racks.isZone(podSet))

@@ -36,7 +36,7 @@ public final class StopScript {
                 .with("TURN_SECONDS", TURN_SECONDS)
                 .with("ROUND_SECONDS", TURN_SECONDS * pools.size())
                 .with("CHECK_SECONDS", CHECK_SECONDS)
-                .with("DESCRIBE_REPLICATION", NodeTools.describeReplication(podSet))
+                .with("ASK_REPLACEABLE", NodeTools.ask(podSet, "replaceable"))
                 .with("WAIT", waiting(podSet, most - CHECK_SECONDS))
                 .text();
     }

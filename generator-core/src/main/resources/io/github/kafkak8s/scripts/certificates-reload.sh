@@ -27,6 +27,9 @@ turn() { time=$(date +%s); [ $((time / 600 % 1000)) -eq $((id % 1000)) ] && [ $(
 #@ whole succeeds while all replicas of the partitions, or all voters of the quorum, are in sync.
 #@if BROKER
 whole() { [ -z "$(timeout 50 @DESCRIBE_REPLICATION@ 2>/dev/null || echo unknown)" ]; }
+#@ kafka-topics.sh runs out of memory with thousands of topics. The line above stays, because its removal would restart users' pods.
+@NO_RESTART@
+whole() (. @CONFIG_DIR@/functions.sh; timeout 50 @ASK_WHOLE@ >/dev/null 2>&1)
 #@else
 whole() { timeout 50 @DESCRIBE_REPLICATION@ 2>/dev/null | awk '$7 == "Leader" { leader = 1 } $7 ~ /^(Leader|Follower)$/ && $4 >= 100 { behind = 1 } END { exit !leader || behind }'; }
 #@end

@@ -4,11 +4,14 @@
 #@else
 # Ready means: since it started, this controller has caught up with the quorum, and it still answers.
 #@end
-# Kafka's tools tell the first: a file remembers it, so that later probes start no JVM. To go on regardless: touch @IN_SYNC@
+# node.jar tells the first: a file remembers it, so that later probes need not ask. To go on regardless: touch @IN_SYNC@
 . @CONFIG_DIR@/functions.sh
+. @CONFIG_DIR@/guard.sh
+ready() { rm -f @SILENT@; has_wanted_settings || exit 1; remember; exit 0; }
+if [ -f @WAITING@ ]; then cat @WAITING@; exit 1; fi
 if [ -f @IN_SYNC@ ]; then
   # If no other answers either, all are busy, and clients need an address.
-  if answers localhost || ! others 1; then rm -f @SILENT@; exit 0; fi
+  if answers localhost; then hangs || ready; else others 1 || ready; fi
   [ -f @SILENT@ ] || up >@SILENT@
   silence=$(($(up) - $(cat @SILENT@)))
   echo "Kafka has not answered for $silence seconds"
@@ -17,19 +20,11 @@ if [ -f @IN_SYNC@ ]; then
   if [ "$silence" -ge 300 ] && [ ! -s @IN_SYNC@ ]; then kill_server; fi
   exit 1
 fi
-if ! answer=$(timeout 50 @DESCRIBE_REPLICATION@ 2>&1); then
-  why=$(echo "$answer" | grep -v WARN | head -n 1)
-  echo "Kafka does not answer${why:+: $why}"
+#@ The startup probe also passes behind a mesh's proxy, or while the pod waits with an empty disk.
+answers localhost || { echo "Kafka does not answer yet"; exit 1; }
+if ! answer=$(timeout 50 @ASK_IN_SYNC@ 2>&1); then
+  echo "${answer:-Kafka does not answer within 50 seconds}" | head -n 3
   exit 1
 fi
-#@if BROKER
-echo "$answer" | awk -v id="$id" -v node=",$id," '
-$7 == "Replicas:" && index("," $8 ",", node) && !index("," $10 ",", node) { n++; example = $2 "-" $4 }
-END { if (n) { print "not yet in sync: " n " partitions, such as " example; exit 1 } }' || exit 1
-#@else
-echo "$answer" | awk -v id="$id" -v node=",$id," '
-$1 == id && $7 != "Observer" { lag = $4; found = 1 }
-END { if (!found || lag >= 100) { print "not yet in the quorum, or " lag " records behind"; exit 1 } }' || exit 1
-#@end
-rm -f @SILENT@
 touch @IN_SYNC@
+ready

@@ -38,6 +38,8 @@ sed -i 's/@ZOOKEEPER_AUTHORIZER@/@KRAFT_AUTHORIZER@/' "$config"
 #@end
 @DATA_FOLDERS@
 @LOGINS@
+@NO_RESTART@
+. @CONFIG_DIR@/guard.sh; before_format
 #@if KRAFT
 @KAFKA_STORAGE@ format @CLUSTER_ID_OPTION@ --config "$config" --ignore-formatted
 #@end
@@ -54,6 +56,8 @@ agent=$([ ! -f @AGENT@ ] || echo "-javaagent:@AGENT@=@METRICS_PORT@:@RULES@")
 @JVM_OPTIONS@
 # No -loggc: its files would grow in an emptyDir.
 export EXTRA_ARGS="-name kafkaServer"
+@NO_RESTART@
+await_others
 #@ Kafka runs as a child, because nothing in a container can kill process 1. A JVM as process 1 would also miss an early SIGTERM.
 set +e
 @KAFKA_SERVER_START@ "$config" &

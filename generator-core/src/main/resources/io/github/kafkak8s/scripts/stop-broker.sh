@@ -8,7 +8,7 @@
 # To stop it at once: rm @IN_SYNC@
 . @CONFIG_DIR@/functions.sh
 # A server that hangs does not hear the order to stop.
-if [ -f @IN_SYNC@ ] && [ -f @SILENT@ ] && ! answers localhost; then kill_server; exit 0; fi
+if [ -f @IN_SYNC@ ] && [ -f @SILENT@ ] && { ! answers localhost || hangs; }; then kill_server; exit 0; fi
 [ ! -f @IN_SYNC@ ] || echo stops >@IN_SYNC@
 #@if POOLS
 #@ Without turns, a broker of each pool would find all replicas in sync at the same moment, and stop.
@@ -16,10 +16,7 @@ if [ -f @IN_SYNC@ ] && [ -f @SILENT@ ] && ! answers localhost; then kill_server;
 turn() { now=$(date +%s); [ $((now / @TURN_SECONDS@ % @POOL_COUNT@)) -eq @POOL_INDEX@ ] && [ $((now % @TURN_SECONDS@)) -lt "$1" ]; }
 #@end
 # Whether each partition that this broker has in sync has all other replicas.
-replaceable() {
-  partitions=$(timeout $((end + @CHECK_SECONDS@ - $(up))) @DESCRIBE_REPLICATION@ 2>&1) &&
-    echo "$partitions" | awk -v id=",$id," '$7 == "Replicas:" && index("," $10 ",", id) { exit 1 }'
-}
+replaceable() { timeout $((end + @CHECK_SECONDS@ - $(up))) @ASK_REPLACEABLE@ >/dev/null 2>&1; }
 #@if POOLS
 may_stop() { @MAJORITY_AND@turn 10 && replaceable && turn 20; }
 #@else

@@ -3,7 +3,7 @@
 . @CONFIG_DIR@/functions.sh
 # A server that hangs does not hear the order to stop.
 #@if KAFKA
-if [ -f @IN_SYNC@ ] && [ -f @SILENT@ ] && ! answers localhost; then kill_server; exit 0; fi
+if [ -f @IN_SYNC@ ] && [ -f @SILENT@ ] && { ! answers localhost || hangs; }; then kill_server; exit 0; fi
 [ ! -f @IN_SYNC@ ] || echo stops >@IN_SYNC@
 #@else
 #@ ZooKeeper has no ready.sh that records a silence, so this script asks twice.

@@ -53,7 +53,7 @@ class CertificateScriptTest {
                 [ $now -lt 3600 ] && [ ! -e ROOT/stopped ]""");
         shell.program("kafka-configs.sh", "exit 0");
         // The last question before a restart. The clock runs on while Kafka stops.
-        shell.program("kafka-topics.sh", "cp ROOT/now ROOT/asked");
+        shell.program("kafka-run-class.sh", "cp ROOT/now ROOT/asked");
         shell.program("keytool", """
                 case "$*" in
                   *" -file "*) echo "Owner: CN=c, OU=kafka" ;;
@@ -82,7 +82,7 @@ class CertificateScriptTest {
 
     @Test
     void noNodeRestartsWhileAnotherIsMissing() throws IOException, InterruptedException {
-        shell.program("kafka-topics.sh", "echo Topic: orders Partition: 1");
+        shell.program("kafka-run-class.sh", "echo under-replicated; exit 1");
 
         assertThat(run(CLUSTER, "c-broker-1"))
                 .startsWith(TAKEN)

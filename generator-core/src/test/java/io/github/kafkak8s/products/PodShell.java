@@ -25,8 +25,8 @@ record PodShell(Path root) {
         file.toFile().setExecutable(true);
     }
 
-    /** Starts one of the files that the pod's ConfigMap holds, beside the others. */
-    Process start(KafkaCluster cluster, String script, String pod) throws IOException {
+    /** Starts one of the files that the pod's ConfigMap holds, beside the others. The variables are names and values in turn. */
+    Process start(KafkaCluster cluster, String script, String pod, String... variables) throws IOException {
         PodSet podSet = Layout.of(cluster).podSets().stream()
                 .filter(one -> pod.equals(one.pod(Integer.parseInt(pod.substring(pod.lastIndexOf('-') + 1)))))
                 .findFirst()
@@ -39,6 +39,9 @@ record PodShell(Path root) {
         ProcessBuilder command = new ProcessBuilder("sh", folder.resolve(script).toString()).redirectErrorStream(true);
         command.environment().put("POD_NAME", pod);
         command.environment().put("PATH", root.resolve("bin") + ":" + System.getenv("PATH"));
+        for (int i = 0; i < variables.length; i += 2) {
+            command.environment().put(variables[i], variables[i + 1]);
+        }
         return command.start();
     }
 
@@ -48,6 +51,8 @@ record PodShell(Path root) {
                 // Of the machine's own processes, none may be killed.
                 .replace("/proc/", root.resolve("proc") + "/")
                 .replace("/run/kafka", root.resolve("run").toString())
+                .replace("/var/lib/kafka", root.resolve("disk").toString())
+                .replace("/dev/termination-log", root.resolve("termination-log").toString())
                 .replace("/etc/kafka-tls", root.resolve("tls").toString())
                 .replace("/etc/kafka-k8s", root.resolve("config").toString())
                 .replace("/opt/kafka/bin", root.resolve("bin").toString());

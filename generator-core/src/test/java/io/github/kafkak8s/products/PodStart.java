@@ -110,6 +110,8 @@ public final class PodStart {
         if (server.find()) {
             record(server.group(1), "kafka-storage" + server.group(2));
             record(server.group(1), "kafka-server-start" + server.group(2));
+            // No other pod runs, so a node with an empty disk would wait for ever.
+            PodShell.program(inside(server.group(1)), "kafka-run-class" + server.group(2), "");
         }
         record(PATH, "zkServer.sh");
         // The real one takes a quarter of a second to refuse these certificates.

@@ -41,6 +41,7 @@ class ServerProcessTest {
     void prepare() throws IOException {
         shell = new PodShell(root);
         shell.program("kafka-storage.sh", "");
+        shell.program("kafka-run-class.sh", "");
         shell.program("bash", "for name in $(cat ROOT/gone); do case \"$2\" in *$name*) exit 1 ;; esac; done");
         shell.program("timeout", "shift; exec \"$@\"");
         shell.program("sleep", "echo >>ROOT/looks; exec /bin/sleep 0.01");

@@ -24,17 +24,17 @@ public final class SignOfLife {
 
     /** Whether the server at a port of the loopback interface answers. Waits far longer than a probe, for busy machines. */
     public boolean isGivenAt(int port) throws IOException, InterruptedException {
-        return isGivenAt(port, 600);
+        return isGivenAt("localhost", port, 600);
     }
 
-    /** Whether the server answers within so many seconds. */
-    boolean isGivenAt(int port, int seconds) throws IOException, InterruptedException {
+    /** Whether the server answers within so many seconds. Each name but {@code localhost} stands for another pod. */
+    public boolean isGivenAt(String host, int port, int seconds) throws IOException, InterruptedException {
         int ofBrokers = brokers.layout().replication().get(0).port().number();
         String functions = Functions.of(brokers)
                 .replace("$1/" + ofBrokers, "$1/" + port)
                 .replace("timeout 6 ", "timeout " + (seconds + 1) + " ")
                 .replace(" -t 5 ", " -t " + seconds + " ");
-        Process process = new ProcessBuilder("sh", "-c", functions + "answers localhost")
+        Process process = new ProcessBuilder("sh", "-c", functions + "answers " + host)
                 .redirectErrorStream(true)
                 .start();
         assertThat(new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8))

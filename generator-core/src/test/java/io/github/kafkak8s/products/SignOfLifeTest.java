@@ -32,7 +32,8 @@ class SignOfLifeTest {
     @Test
     void aServerThatOnlyAcceptsConnectionsDoesNotAnswer() throws Exception {
         try (ServerSocket server = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
-            assertThat(SignOfLife.OPEN.isGivenAt(server.getLocalPort(), 1)).isFalse();
+            assertThat(SignOfLife.OPEN.isGivenAt("localhost", server.getLocalPort(), 1))
+                    .isFalse();
         }
     }
 
@@ -51,6 +52,18 @@ class SignOfLifeTest {
             CompletableFuture<Void> closed = CompletableFuture.runAsync(() -> accept(server));
 
             assertThat(SignOfLife.OPEN.isGivenAt(server.getLocalPort())).isTrue();
+            closed.get();
+        }
+    }
+
+    /** A mesh's proxy accepts the connection first, and closes it if the other pod's server is down. */
+    @Test
+    void anotherPodThatClosesTheConnectionDoesNotAnswer() throws Exception {
+        try (ServerSocket server = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
+            CompletableFuture<Void> closed = CompletableFuture.runAsync(() -> accept(server));
+
+            assertThat(SignOfLife.OPEN.isGivenAt("127.0.0.1", server.getLocalPort(), 600))
+                    .isFalse();
             closed.get();
         }
     }

@@ -7,6 +7,7 @@ import io.github.kafkak8s.model.KRaft;
 import io.github.kafkak8s.model.KafkaCluster;
 import io.github.kafkak8s.model.KafkaVersion;
 import io.github.kafkak8s.model.ZooKeeper;
+import io.github.kafkak8s.model.listener.Certificates;
 import io.github.kafkak8s.scripts.SyncScripts;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -22,14 +23,15 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** ready.sh and stop.sh, run with answers that Kafka's tools give. The clock goes on by a second at each look. */
+/** ready.sh and stop.sh, run with answers that node.jar gives. The clock goes on by a second at each look. */
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 class SyncScriptsTest {
     private static final KafkaCluster CLUSTER = KafkaCluster.named("c").brokers(Brokers.of(12));
     private static final KafkaCluster POOLS =
             CLUSTER.brokerPool("far", Brokers.of(3).firstNodeId(100));
-    private static final String WITHOUT_1 = partition("orders", 7, "1,11,2", "11,2");
-    private static final String WITHOUT_11 = partition("orders", 8, "1,11,2", "1,2");
+    private static final KafkaCluster ENCRYPTED = CLUSTER.security(s -> s.certificates(Certificates.issuedBy("ca")));
+    private static final String BEHIND = "not yet in sync: the partition orders-7";
+    private static final String NEEDED = "still needed for the partition orders-8";
 
     @TempDir
     private Path root;
@@ -40,12 +42,12 @@ class SyncScriptsTest {
     void prepare() throws IOException {
         shell = new PodShell(root);
         Files.createDirectories(root.resolve("run"));
-        shell.program("kafka-topics.sh", """
-                echo "$@" >>ROOT/calls
+        Files.writeString(root.resolve("run/server.properties"), "log.dirs=" + root + "\n");
+        shell.program("kafka-run-class.sh", """
+                shift; echo "$@" >>ROOT/calls
                 n=$(wc -l <ROOT/calls)
-                if [ -e "ROOT/answer$n" ]; then cat "ROOT/answer$n"; else cat ROOT/answer; fi
+                ! { cat "ROOT/answer$n" 2>/dev/null || cat ROOT/answer; } | grep .
                 """);
-        shell.program("kafka-metadata-quorum.sh", "cat ROOT/answer");
         // The scripts run on the clock of date and sleep below, not on the machine's clock.
         shell.program("timeout", "shift; exec \"$@\"");
         shell.program("date", "now=$(($(cat ROOT/now) + 1)); echo $now | tee ROOT/now");
@@ -60,44 +62,67 @@ class SyncScriptsTest {
 
     @Test
     void aBrokerIsReadyOnceItWasInSyncEverywhere() throws IOException, InterruptedException {
-        answer("", WITHOUT_1 + partition("lines", 0, "1,3,4", "3"));
-        assertThat(run(CLUSTER, SyncScripts.READY, "c-broker-1"))
-                .isEqualTo(new Outcome(1, "not yet in sync: 2 partitions, such as lines-0"));
+        answer("", BEHIND);
+        assertThat(run(CLUSTER, SyncScripts.READY, "c-broker-1")).isEqualTo(new Outcome(1, BEHIND));
 
-        answer("", WITHOUT_11);
+        answer("", "");
         assertThat(run(CLUSTER, SyncScripts.READY, "c-broker-1")).isEqualTo(new Outcome(0, ""));
 
-        answer("", WITHOUT_1);
+        answer("", BEHIND);
         assertThat(run(CLUSTER, SyncScripts.READY, "c-broker-1"))
                 .as("later it stays ready, and asks nobody")
                 .isEqualTo(new Outcome(0, ""));
         assertThat(calls())
                 .hasSize(2)
-                .allMatch(call -> call.startsWith("--bootstrap-server c-broker-1.c-broker-headless."));
+                .allMatch(call ->
+                        call.matches("in-sync --bootstrap-server c-broker-1.c-broker-headless.\\S+:9091 --id 1"));
     }
 
     @Test
     void aBrokerThatDoesNotAnswerIsNotReady() throws IOException, InterruptedException {
-        shell.program("kafka-topics.sh", "echo [x] WARN first; echo Timed out; echo at java; exit 1");
+        hangs("localhost");
 
         assertThat(run(CLUSTER, SyncScripts.READY, "c-broker-1"))
-                .isEqualTo(new Outcome(1, "Kafka does not answer: Timed out"));
+                .isEqualTo(new Outcome(1, "Kafka does not answer yet"));
+        assertThat(root.resolve("calls"))
+                .as("no JVM starts while Kafka recovers its logs")
+                .doesNotExist();
     }
 
     @Test
-    void aControllerIsReadyOnceItHasCaughtUp() throws IOException, InterruptedException {
+    void aControllerAsksTheQuorum() throws IOException, InterruptedException {
         KafkaCluster dedicated = KafkaCluster.named("c").coordination(KRaft.dedicated(3));
-        answer("", """
-                NodeId DirectoryId LogEndOffset Lag LastFetchTimestamp LastCaughtUpTimestamp Status
-                1000 AAAA 5000 0 1 1 Leader
-                1001 AAAA 10 4990 1 1 Follower
-                0 AAAA 5000 0 1 1 Observer
-                """);
-        assertThat(run(dedicated, SyncScripts.READY, "c-controller-1"))
-                .isEqualTo(new Outcome(1, "not yet in the quorum, or 4990 records behind"));
-        assertThat(run(dedicated, SyncScripts.READY, "c-controller-2").exitCode())
-                .isEqualTo(1);
-        assertThat(run(dedicated, SyncScripts.READY, "c-controller-0").exitCode())
+
+        assertThat(run(dedicated, SyncScripts.READY, "c-controller-1").exitCode())
+                .isZero();
+        assertThat(calls())
+                .singleElement()
+                .asString()
+                .matches("in-sync --bootstrap-controller c-controller-1\\S+:9093 --id 1001");
+    }
+
+    @Test
+    void aPodThatWaitsSaysWhy() throws IOException, InterruptedException {
+        Files.writeString(root.resolve("run/waiting"), "This pod has an empty disk.\n");
+
+        assertThat(run(CLUSTER, SyncScripts.READY, "c-broker-1"))
+                .isEqualTo(new Outcome(1, "This pod has an empty disk."));
+    }
+
+    @Test
+    void withTlsARequestIsSentOnceAMinuteAndThenUntilKafkaAnswers() throws IOException, InterruptedException {
+        Files.createFile(root.resolve("run/in-sync"));
+        assertThat(run(ENCRYPTED, SyncScripts.READY, "c-broker-1").exitCode()).isZero();
+        shell.program("kafka-run-class.sh", "exit 10");
+        assertThat(run(ENCRYPTED, SyncScripts.READY, "c-broker-1").exitCode()).isZero();
+
+        Files.writeString(root.resolve("now"), "70");
+        assertThat(run(ENCRYPTED, SyncScripts.READY, "c-broker-1").output()).startsWith("Kafka has not answered");
+        assertThat(run(ENCRYPTED, SyncScripts.READY, "c-broker-1").exitCode()).isEqualTo(1);
+
+        shell.program("kafka-run-class.sh", "exit 137");
+        assertThat(run(ENCRYPTED, SyncScripts.READY, "c-broker-1").exitCode())
+                .as("a probe that fails is no hang")
                 .isZero();
     }
 
@@ -210,9 +235,8 @@ class SyncScriptsTest {
     @Test
     void aBrokerStopsWhenItsPartitionsLackNoOther() throws IOException, InterruptedException {
         Files.createFile(root.resolve("run/in-sync"));
-        answer("1", WITHOUT_11);
-        answer("2", WITHOUT_11);
-        answer("", WITHOUT_1);
+        answer("1", NEEDED);
+        answer("2", NEEDED);
 
         assertThat(run(CLUSTER, SyncScripts.STOP, "c-broker-1")).isEqualTo(new Outcome(0, ""));
         assertThat(calls()).hasSize(3);
@@ -222,7 +246,7 @@ class SyncScriptsTest {
     @Tag("thorough")
     void itWaitsForThreeMinutesAtMost() throws IOException, InterruptedException {
         Files.createFile(root.resolve("run/in-sync"));
-        answer("", WITHOUT_11);
+        answer("", NEEDED);
 
         assertThat(run(CLUSTER, SyncScripts.STOP, "c-broker-1").exitCode()).isZero();
         assertThat(now()).isBetween(160, 180);
@@ -232,7 +256,7 @@ class SyncScriptsTest {
     @Test
     void itWaitsNoMoreAfterAnUninstall() throws IOException, InterruptedException {
         Files.createFile(root.resolve("run/in-sync"));
-        shell.program("kafka-topics.sh", """
+        shell.program("kafka-run-class.sh", """
                 echo >>ROOT/calls
                 [ $(wc -l <ROOT/calls) -lt 5 ] || touch ROOT/uninstalled
                 exit 1""");
@@ -244,7 +268,7 @@ class SyncScriptsTest {
     @Test
     void aPersonCanEndTheWait() throws IOException, InterruptedException {
         Files.createFile(root.resolve("run/in-sync"));
-        shell.program("kafka-topics.sh", "echo >>ROOT/calls; rm ROOT/run/in-sync; exit 1");
+        shell.program("kafka-run-class.sh", "echo >>ROOT/calls; rm ROOT/run/in-sync; exit 1");
 
         assertThat(run(CLUSTER, SyncScripts.STOP, "c-broker-1").exitCode()).isZero();
         assertThat(calls()).hasSize(1);
@@ -288,13 +312,12 @@ class SyncScriptsTest {
         Process server = new ProcessBuilder("sleep", "60").start();
         Path stat =
                 Files.createDirectories(root.resolve("proc/" + server.pid())).resolve("stat");
-        Files.writeString(stat, server.pid() + " (java) T 1 1 1\n");
+        Files.writeString(stat, server.pid() + " (java) T 7 1 1\n");
+        // With a shared process namespace, start.sh is not process 1.
+        Files.writeString(
+                Files.createDirectories(root.resolve("proc/7")).resolve("cmdline"),
+                "/bin/sh\0/etc/kafka-k8s/start.sh\0");
         return server;
-    }
-
-    private static String partition(String topic, int number, String replicas, String inSync) {
-        return "\tTopic: " + topic + "\tPartition: " + number + "\tLeader: 2\tReplicas: " + replicas + "\tIsr: "
-                + inSync + "\tElr: \tLastKnownElr: \n";
     }
 
     private void answer(String call, String text) throws IOException {

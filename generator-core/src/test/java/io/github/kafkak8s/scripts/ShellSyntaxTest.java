@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.kafkak8s.chart.ChartBases;
 import io.github.kafkak8s.golden.InstalledProgram;
 import io.github.kafkak8s.golden.Samples;
+import io.github.kafkak8s.model.KRaft;
 import io.github.kafkak8s.model.KafkaCluster;
 import io.github.kafkak8s.model.Metrics;
 import io.github.kafkak8s.scripts.RenderedScripts.Script;
@@ -32,7 +33,7 @@ class ShellSyntaxTest {
     private static final List<String> ACCEPTED = List.of(
             // ShellCheck sees each file alone, but functions.sh sets these variables for ready.sh and stop.sh.
             ".* functions.sh: .* id appears unused.*SC2034.*",
-            ".* (ready|stop).sh: .* (host|id) is referenced but not assigned.*SC2154.*",
+            ".* (ready|stop|guard).sh: .* (host|id) is referenced but not assigned.*SC2154.*",
             // logins.sh splits the list of passwords into words on purpose, with globbing turned off.
             "taken-over: .* start.sh: .*SC2046.*",
             // The script ignores the exit codes of all commands, so "export" hides none.
@@ -70,6 +71,7 @@ class ShellSyntaxTest {
         descriptions.put(
                 "own-rules",
                 KafkaCluster.named("own-rules")
+                        .coordination(KRaft.dedicated(3).dynamicQuorum())
                         .metrics(Metrics.javaAgent())
                         .monitoring(m -> m.exporterConfig("rules")));
         return descriptions;

@@ -19,6 +19,10 @@ class KafkaSignOfLifeTest {
             assertThat(SignOfLife.OPEN.isGivenAt(port(broker.admin()))).isTrue();
             assertThat(SignOfLife.ENCRYPTED.isGivenAt(port(broker.clients()))).isTrue();
             assertThat(SignOfLife.ENCRYPTED.isGivenAt(port(broker.certified()))).isTrue();
+            assertThat(SignOfLife.OPEN.isGivenAt("127.0.0.1", port(broker.admin()), 600))
+                    .isTrue();
+            assertThat(SignOfLife.ENCRYPTED.isGivenAt("127.0.0.1", port(broker.certified()), 600))
+                    .isTrue();
 
             MBeanServer beans = ManagementFactory.getPlatformMBeanServer();
             Set<ObjectName> listeners = beans.queryNames(

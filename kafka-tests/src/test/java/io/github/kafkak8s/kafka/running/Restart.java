@@ -2,6 +2,7 @@ package io.github.kafkak8s.kafka.running;
 
 import io.github.kafkak8s.changes.catalogue.Change;
 import io.github.kafkak8s.changes.catalogue.Fate;
+import io.github.kafkak8s.config.ServerProperties;
 import io.github.kafkak8s.kafka.KafkaJars;
 import io.github.kafkak8s.layout.Layout;
 import io.github.kafkak8s.model.KafkaCluster;
@@ -12,6 +13,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Stops a cluster under its old description, and starts it under its new description. */
 final class Restart {
@@ -39,12 +41,27 @@ final class Restart {
         int brokers = Layout.of(before).brokerCount();
         Fate fate = Fate.STOPPED;
         for (int start = 0; start < (said.isEmpty() ? 1 : STARTS); start++) {
-            try (LocalCluster cluster = LocalCluster.start(change.after(), copy, Map.of(), patience)) {
+            try (LocalCluster cluster =
+                    LocalCluster.start(change.after(), copy, acceptedVoters(change.after()), patience)) {
                 fate = fate(cluster, brokers, patience);
                 said.addAll(cluster.complaints());
             }
         }
         return fate;
+    }
+
+    /** The catalogue tells what Kafka does with a change that somebody forces past the pods' own check. */
+    private static Map<String, String> acceptedVoters(KafkaCluster cluster) {
+        Layout layout = Layout.of(cluster);
+        return layout.isWithKRaft()
+                ? Map.of(
+                        "ACCEPTED_VOTERS",
+                        Stream.of(ServerProperties.voters(layout).split(","))
+                                .map(voter -> Integer.valueOf(voter.substring(0, voter.indexOf('@'))))
+                                .sorted()
+                                .map(String::valueOf)
+                                .collect(Collectors.joining(",")))
+                : Map.of();
     }
 
     private static Fate fate(LocalCluster cluster, int brokers, Patience patience) throws Exception {
