@@ -63,6 +63,7 @@ nav:
     - Gradle: docs/gradle.md
   - Operate:
     - Sizes, upgrades, backups and leaving: docs/operations.md
+    - Lost disks and failed updates: docs/recovery.md
     - Plan a change: docs/plan.md
     - Effects of changes: docs/changes.md
     - Add and remove brokers: docs/scaling.md
