@@ -124,6 +124,8 @@ public final class ServerProperties {
         section(text, "Coordination", coordination(podSet));
         section(text, "Listeners", listeners(podSet));
         section(text, "Security", TlsConfig.of(podSet));
+        // A description may set these keys again further down, where Kafka takes the last value.
+        TlsConfig.renewalSwitches(podSet).forEach(key -> text.append(NoRestart.MARK + "\n" + key + "=true\n"));
         section(text, "Storage", storage(podSet));
         // On controllers too: they choose the replication of a topic that is created without a number.
         section(text, "Replication", replication(podSet.cluster()));

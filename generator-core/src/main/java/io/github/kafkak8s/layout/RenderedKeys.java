@@ -11,6 +11,12 @@ public final class RenderedKeys {
     /** A setting: metadata is on its way from ZooKeeper to KRaft. */
     public static final String MIGRATION = "zookeeper.metadata.migration.enable";
 
+    /** A setting: Kafka loads a renewed certificate that lacks a name of the old certificate. */
+    public static final String FEWER_NAMES = "ssl.allow.san.changes";
+
+    /** A setting: Kafka loads a renewed certificate that has another subject. */
+    public static final String OTHER_SUBJECT = "ssl.allow.dn.changes";
+
     /** A setting: brokers move segments to remote storage. */
     public static final String TIERED_STORAGE = "remote.log.storage.system.enable";
 

@@ -1,5 +1,6 @@
 package io.github.kafkak8s.containers;
 
+import io.github.kafkak8s.config.security.TlsConfig;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.kafkak8s.check.settings.SecurityKeys;
@@ -151,6 +152,7 @@ class ConfigFilesTest {
                             .map(line -> line.substring(0, line.indexOf('=')))
                             .allMatch(key -> ServerProperties.OWNED.contains(key)
                                     || ServerProperties.PLACED.contains(key)
+                                    || TlsConfig.renewalSwitches(podSet).contains(key)
                                     || SecurityKeys.isRefused(podSet.layout(), key)
                                     || key.endsWith(".connections.max.reauth.ms"));
                 }

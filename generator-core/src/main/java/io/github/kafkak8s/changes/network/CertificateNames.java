@@ -57,7 +57,7 @@ final class CertificateNames {
     }
 
     /** What cert-manager or the Job is asked for. No start script contains a bootstrap host. */
-    private static List<String> requested(RunningCluster cluster, String secret) {
+    static List<String> requested(RunningCluster cluster, String secret) {
         Part spec = cluster.objects()
                 .find("Certificate", cluster.namespace(), secret)
                 .at("spec");
@@ -76,7 +76,7 @@ final class CertificateNames {
     }
 
     /** Connections to KRaft controllers cannot reload the cluster's own certificate. */
-    private static boolean restartsAfterRenewal(RunningCluster cluster, String secret) {
+    static boolean restartsAfterRenewal(RunningCluster cluster, String secret) {
         return cluster.sets().values().stream()
                 .filter(RunningSet::isController)
                 .anyMatch(set -> secret(set, TlsSecret.CLUSTER).equals(secret));

@@ -33,6 +33,7 @@ public final class ListenerChanges {
         before.commonBrokers(after).ifPresent(sets -> rights(sets.getKey(), sets.getValue(), findings));
         outside(before, after, findings);
         CertificateNames.check(before, after, findings);
+        LostNames.check(before, after, findings);
         before.common(after).forEach((was, is) -> {
             if (is.isBroker()) {
                 users(was, is, findings);

@@ -1,5 +1,6 @@
 package io.github.kafkak8s.changes.pods;
 
+import io.github.kafkak8s.layout.RenderedKeys;
 import io.github.kafkak8s.changes.finding.Effect;
 import io.github.kafkak8s.changes.finding.Findings;
 import io.github.kafkak8s.changes.running.PodData;
@@ -181,7 +182,11 @@ public final class Restarts {
         if (!file.equals("server.properties") && !file.equals("zoo.cfg")) {
             return "";
         }
-        List<String> keys = List.copyOf(new Part(was.settings()).differences(new Part(is.settings())));
+        List<String> keys = new Part(was.settings())
+                .differences(new Part(is.settings())).stream()
+                        // The generator's lines with these keys are not a part of the checksum.
+                        .filter(key -> !key.equals(RenderedKeys.FEWER_NAMES) && !key.endsWith(RenderedKeys.OTHER_SUBJECT))
+                        .toList();
         return keys.isEmpty()
                 ? ""
                 : " (" + String.join(", ", keys.subList(0, Math.min(MOST, keys.size())))

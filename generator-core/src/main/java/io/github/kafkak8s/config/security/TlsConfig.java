@@ -1,5 +1,6 @@
 package io.github.kafkak8s.config.security;
 
+import io.github.kafkak8s.layout.RenderedKeys;
 import io.github.kafkak8s.layout.Endpoint;
 import io.github.kafkak8s.layout.Layout;
 import io.github.kafkak8s.layout.PodSet;
@@ -69,6 +70,20 @@ public final class TlsConfig {
             lines.put("super.users", superUsers(layout));
         }
         return lines;
+    }
+
+    /**
+     * The switches without which Kafka refuses a renewed certificate that has lost a name, and then every later certificate. A listener's own
+     * certificate may also change its subject, which public CAs take from one of the names. The subject of the cluster's certificate must
+     * stay: it is the user of all pods, and all pods would lose their permissions at the same time.
+     */
+    public static List<String> renewalSwitches(PodSet podSet) {
+        Stream<String> subjects = podSet.clientListeners().stream()
+                .filter(listener -> listener.certificates().isPresent())
+                .map(listener -> Endpoint.of(listener).prefix() + RenderedKeys.OTHER_SUBJECT);
+        return podSet.mountsCertificates()
+                ? Stream.concat(Stream.of(RenderedKeys.FEWER_NAMES), subjects).toList()
+                : List.of();
     }
 
     /** How a client in a broker connects to the brokers as the cluster itself, without its {@code security.protocol}. */

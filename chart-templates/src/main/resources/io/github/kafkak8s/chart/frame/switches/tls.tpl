@@ -53,6 +53,9 @@ metadata: {name: kafka-ca}
 spec: {ca: {secretName: kafka-ca}}
 ```
 
+If a new certificate lacks a name, for example after a scale-down, Kafka loads it only with `ssl.allow.san.changes=true`. The chart sets this, but a pod has the setting only from its next start.
+After such a change, search the pods' logs for `certificates.sh: ERROR`. If you find that line, restart the pods before the old certificate expires.
+
 For a certificate that you provide, replace `generated` with `existingSecret` and `subject`. The certificate must allow both server and client authentication, and be valid for these DNS names:
 [= switchedNames =].[% if hasControllers %] The names of the controllers are needed only with `controller.enabled`.[% endif %]
 
