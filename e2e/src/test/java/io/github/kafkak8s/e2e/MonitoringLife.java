@@ -116,6 +116,8 @@ abstract class MonitoringLife {
                 .collect(Collectors.toCollection(TreeSet::new));
 
         Set<String> missing = new TreeSet<>(metrics);
+        // Only a Blackbox exporter has this series, and this Prometheus has none.
+        missing.remove("probe_ssl_earliest_cert_expiry");
         Waits.await("series of " + cluster.cluster(), SOON).untilAsserted(() -> {
             missing.removeIf(prometheus::has);
             assertThat(missing).isEmpty();

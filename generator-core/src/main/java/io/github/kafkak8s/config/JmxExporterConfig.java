@@ -127,6 +127,12 @@ public final class JmxExporterConfig {
                   processor: $2
             """;
 
+    /** For the alert about old certificates. In a sidecar, the exporter's own {@code process_start_time_seconds} is not Kafka's. */
+    private static final String START_OBJECT = NoRestart.MARK + "\n  - java.lang:type=Runtime\n";
+
+    private static final String START_RULE = NoRestart.MARK
+            + "\n  - {pattern: java.lang<type=Runtime><>StartTime, name: jvm_start_time_seconds, type: GAUGE, valueFactor: 0.001}\n";
+
     private JmxExporterConfig() {}
 
     /** The path of the exporter's configuration. The generated file stays in the ConfigMap, for pods that have not restarted yet. */
@@ -146,9 +152,11 @@ public final class JmxExporterConfig {
         return heading
                 + target
                 + OBJECTS
+                + START_OBJECT
                 + (isCombined ? COMBINED_OBJECTS : "")
                 + detailed
                 + RULES
+                + START_RULE
                 + (isCombined ? COMBINED_RULES : "")
                 + (detailed.isEmpty() ? "" : DETAILED_RULES);
     }

@@ -43,6 +43,8 @@ class PromtoolTest {
     private static final String BROKER_IDLE = "kafka_server_kafkarequesthandlerpool_brokerrequesthandleravgidlepercent";
     private static final String ACTIVE = "kafka_controller_kafkacontroller_activecontrollercount";
 
+    private static final String OLD_CERTIFICATE = "KafkaKeepsOldCertificate";
+
     @TempDir
     static Path folder;
 
@@ -127,6 +129,13 @@ class PromtoolTest {
                         List.of("0+1x600"),
                         List.of("5x600")),
                 pair(BUSY, IDLE, BROKER, List.of("0.1x600"), List.of("0.9x600")),
+                new Case[] {renewed(-800_000, -900_000), renewed(-800_000, -700_000)},
+                pair(
+                        "KafkaServedCertificateExpires",
+                        "probe_ssl_earliest_cert_expiry",
+                        "{namespace=\"kafka\",job=\"observed-certificates\",instance=\"broker-%d\"}",
+                        List.of("9000000x600", "900000x600"),
+                        List.of("9000000x600", "9000000x600")),
                 new Case[] {consumer("5000x600", "0+10x600"), consumer("5000x600", "0+60000x600")},
                 new Case[] {
                     new Case(
@@ -147,6 +156,16 @@ class PromtoolTest {
         };
     }
 
+    /** Both times are in seconds. The test's clock starts at 0, so the past is negative. */
+    private static Case renewed(int renewal, int start) {
+        return new Case(
+                OLD_CERTIFICATE,
+                List.of(
+                        "certmanager_certificate_not_before_timestamp_seconds{exported_namespace=\"kafka\",name=\"observed-tls\"} "
+                                + renewal + "x600",
+                        "jvm_start_time_seconds" + CONTROLLER.replace("%d", "0") + " " + start + "x600"));
+    }
+
     private static Case consumer(String lag, String offset) {
         return new Case(
                 "KafkaConsumerBehind",
@@ -162,6 +181,8 @@ class PromtoolTest {
             add(tests, pair[0], FIRES);
             add(tests, pair[1], "[]");
         });
+        // A container has a week for its restart.
+        add(tests, renewed(-600_000, -900_000), "[]");
         Files.writeString(folder.resolve("tests.yaml"), tests);
 
         Result result = promtool.run(List.of("test", "rules"), List.of(folder.resolve("tests.yaml")));
@@ -217,6 +238,9 @@ class PromtoolTest {
         add(tests, new Case(alert, List.of(created)), FIRES);
         add(tests, new Case(alert, List.of(created, succeeded + "-1300000x600")), FIRES);
         add(tests, new Case(alert, List.of(created, succeeded + "-90000x600")), "[]");
+        String start = "jvm_start_time_seconds{namespace=\"kafka\",pod=\"generated-broker-0\"} ";
+        add(tests, new Case(OLD_CERTIFICATE, List.of(start + -201 * 86_400 + "x600")), FIRES);
+        add(tests, new Case(OLD_CERTIFICATE, List.of(start + -192 * 86_400 + "x600")), "[]");
         Files.writeString(folder.resolve("generated-tests.yaml"), tests);
 
         assertThat(promtool.run(List.of("test", "rules"), List.of(folder.resolve("generated-tests.yaml")))

@@ -27,7 +27,8 @@ public final class JmxExporter {
             "name",
             "pattern",
             "rules",
-            "type");
+            "type",
+            "valueFactor");
 
     private JmxExporter() {}
 

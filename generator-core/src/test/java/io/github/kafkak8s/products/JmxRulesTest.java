@@ -1,5 +1,6 @@
 package io.github.kafkak8s.products;
 
+import java.lang.management.ManagementFactory;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -73,7 +74,8 @@ class JmxRulesTest {
             "jvm_gc_collectioncount_total{collector=",
             "jvm_gc_collectiontime_total{collector=",
             "jvm_heap_memory_max_bytes ",
-            "jvm_heap_memory_used_bytes ");
+            "jvm_heap_memory_used_bytes ",
+            "jvm_start_time_seconds ");
 
     private static KafkaMBeans beans;
 
@@ -105,7 +107,7 @@ class JmxRulesTest {
                         .monitoring(m -> m.detail(Monitoring.Detail.PARTITION)))
                 .brokers());
         List<String> lines = rules.lines()
-                .filter(line -> line.matches("  - (kafka\\.|java\\.).*|  - pattern: .*"))
+                .filter(line -> line.matches("  - (kafka\\.|java\\.).*|  - [{]?pattern: .*"))
                 .toList();
 
         assertThat(lines).hasSizeGreaterThan(10);
@@ -113,6 +115,17 @@ class JmxRulesTest {
             String without = rules.replace(line, line.replaceFirst("(kafka|java)\\.", "nobody."));
             assertThat(names(without)).as("without \"%s\"", line).isNotEqualTo(names(rules));
         }
+    }
+
+    @Test
+    void theStartTimeIsInSeconds() throws Exception {
+        String rules = JmxExporterConfig.of(
+                Layout.of(KafkaCluster.named("a").metrics(Metrics.javaAgent())).brokers());
+
+        assertThat(JmxExporter.collect(rules))
+                .filteredOn(line -> line.startsWith("jvm_start_time_seconds "))
+                .map(line -> Math.round(Double.parseDouble(line.split(" ", 2)[1]) * 1000))
+                .containsExactly(ManagementFactory.getRuntimeMXBean().getStartTime());
     }
 
     /** So pods need no restart for new rules: the checksum leaves out those that only combined mode needs. */

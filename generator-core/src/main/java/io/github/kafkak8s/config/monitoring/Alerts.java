@@ -1,5 +1,7 @@
 package io.github.kafkak8s.config.monitoring;
 
+import io.github.kafkak8s.model.listener.Certificates;
+import java.util.function.UnaryOperator;
 import io.github.kafkak8s.layout.DataVolume;
 import io.github.kafkak8s.layout.Labels;
 import io.github.kafkak8s.layout.Layout;
@@ -34,6 +36,7 @@ public final class Alerts {
         alerts.disks();
         alerts.consumers();
         alerts.certificates();
+        alerts.certificatesOfPods();
         return alerts.alerts;
     }
 
@@ -176,10 +179,7 @@ public final class Alerts {
                             + Labels.CERTIFICATES);
         }
         if (TlsSecret.of(layout).stream().anyMatch(secret -> secret.issuer().isPresent())) {
-            // Prometheus calls the namespace of a certificate by the second name, if it gives pods one of the first.
-            String expiry = Stream.of("namespace", "exported_namespace")
-                    .map(label -> Metric.CERTIFICATE_EXPIRY + "{" + pods.certificates(label) + "}")
-                    .collect(Collectors.joining(" or "));
+            String expiry = ofCertManager(Metric.CERTIFICATE_EXPIRY, pods::certificates);
             critical(
                     "KafkaCertificateExpires",
                     "(" + expiry + ") - time() < 1209600",
@@ -188,6 +188,56 @@ public final class Alerts {
                     "Check why the renewal fails: kubectl -n "
                             + layout.cluster().namespace().name() + " describe certificates");
         }
+    }
+
+    /** A renewed Secret does not prove that Kafka uses the new certificate, and Kafka has no metric about its certificates. */
+    private void certificatesOfPods() {
+        String action = "Search the pod's log for certificates.sh, and restart the pod before the old certificate expires.";
+        startedBeforeRenewal()
+                .ifPresent(expression -> warning(
+                        "KafkaKeepsOldCertificate",
+                        expression,
+                        "1h",
+                        "Kafka in {{ $labels.pod }} has not restarted since the certificate was renewed, so it still uses the old certificate.",
+                        action));
+        if (layout.hasAnyCertificates()) {
+            critical(
+                    "KafkaServedCertificateExpires",
+                    query("%s - time() < 1209600", Metric.SERVED_EXPIRY),
+                    "1h",
+                    "The certificate that {{ $labels.instance }} serves expires in {{ $value | humanizeDuration }}.",
+                    "Check that the Secret has a renewed certificate. " + action);
+        }
+    }
+
+    /**
+     * Connections to KRaft controllers keep the certificate with which Kafka started, and each container restarts within seven days after it
+     * has loaded a renewed certificate. Empty if no metric shows the time of the renewal.
+     */
+    private Optional<String> startedBeforeRenewal() {
+        List<PodSet> restarting = pods.restartingAfterRenewal();
+        if (restarting.isEmpty()) {
+            return Optional.empty();
+        }
+        String start = Metric.START_TIME + "{" + pods.selector(ClusterPods.pods(restarting)) + "}";
+        if (layout.generatesCertificates()) {
+            // 200 days. The CronJob renews a certificate that is 183 days old.
+            return Optional.of("time() - " + start + " > 17280000");
+        }
+        // Eight days.
+        return layout.cluster()
+                .security()
+                .certificates()
+                .filter(Certificates.Issued.class::isInstance)
+                .map(issued -> start + " < scalar(max(" + ofCertManager(Metric.CERTIFICATE_START, pods::ownCertificate)
+                        + ") < time() - 691200)");
+    }
+
+    /** Prometheus calls the namespace of a certificate by the second name, if it gives pods one of the first. */
+    private static String ofCertManager(Metric metric, UnaryOperator<String> selector) {
+        return Stream.of("namespace", "exported_namespace")
+                .map(label -> metric + "{" + selector.apply(label) + "}")
+                .collect(Collectors.joining(" or "));
     }
 
     private String podsCommand() {

@@ -21,6 +21,8 @@ final class ClusterPods {
         return switch (source) {
             case KAFKA_EXPORTER -> selector(exporter());
             case CERT_MANAGER -> certificates("exported_namespace");
+            case BLACKBOX ->
+                "namespace=\"" + layout.cluster().namespace().name() + "\",job=\"" + layout.cluster().name() + "-certificates\"";
             case KUBE_STATE ->
                 "namespace=\"" + layout.cluster().namespace().name() + "\",cronjob=\""
                         + Names.certificates(layout.cluster()) + "\"";
@@ -52,12 +54,24 @@ final class ClusterPods {
                 + "\"";
     }
 
+    /** Selects the cluster's own certificate, whatever Prometheus calls its namespace. */
+    String ownCertificate(String namespaceLabel) {
+        return namespaceLabel + "=\"" + layout.cluster().namespace().name() + "\",name=\"" + TlsSecret.clusterSecret(layout) + "\"";
+    }
+
+    /** The pod sets that connect to KRaft controllers, and whose containers therefore restart after each renewal. */
+    List<PodSet> restartingAfterRenewal() {
+        return layout.podSets().stream()
+                .filter(podSet -> layout.hasCertificates() && podSet.isKafka() && podSet.isWithKRaft())
+                .toList();
+    }
+
     /** A regular expression for the pods that run Kafka. */
     String kafka() {
         return pods(layout.podSets().stream().filter(PodSet::isKafka).toList());
     }
 
-    private static String pods(List<PodSet> podSets) {
+    static String pods(List<PodSet> podSets) {
         return podSets.stream().map(ClusterPods::pods).collect(Collectors.joining("|"));
     }
 

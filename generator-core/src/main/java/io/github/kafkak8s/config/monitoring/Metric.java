@@ -35,6 +35,7 @@ enum Metric {
     HEAP_MAX("jvm_heap_memory_max_bytes", Source.ALL),
     GC_COUNT("jvm_gc_collectioncount_total", Source.ALL),
     GC_TIME("jvm_gc_collectiontime_total", Source.ALL),
+    START_TIME("jvm_start_time_seconds", Source.ALL),
     TOPIC_MESSAGES_IN("kafka_topic_messagesin_total", Source.TOPICS),
     TOPIC_BYTES_IN("kafka_topic_bytesin_total", Source.TOPICS),
     TOPIC_BYTES_OUT("kafka_topic_bytesout_total", Source.TOPICS),
@@ -46,6 +47,8 @@ enum Metric {
     GROUP_MEMBERS("kafka_consumergroup_members", Source.KAFKA_EXPORTER),
     TOPIC_END("kafka_topic_partition_current_offset", Source.KAFKA_EXPORTER),
     CERTIFICATE_EXPIRY("certmanager_certificate_expiration_timestamp_seconds", Source.CERT_MANAGER),
+    CERTIFICATE_START("certmanager_certificate_not_before_timestamp_seconds", Source.CERT_MANAGER),
+    SERVED_EXPIRY("probe_ssl_earliest_cert_expiry", Source.BLACKBOX),
     CRON_JOB_CREATED("kube_cronjob_created", Source.KUBE_STATE),
     CRON_JOB_SUCCEEDED("kube_cronjob_status_last_successful_time", Source.KUBE_STATE);
 
@@ -62,6 +65,7 @@ enum Metric {
         PARTITIONS,
         KAFKA_EXPORTER,
         CERT_MANAGER,
+        BLACKBOX,
         KUBE_STATE
     }
 

@@ -40,6 +40,7 @@ class MetricsPageTest {
             Map.entry(Metric.Source.PARTITIONS, "brokers, for partitions"),
             Map.entry(Metric.Source.KAFKA_EXPORTER, "Kafka exporter"),
             Map.entry(Metric.Source.CERT_MANAGER, "cert-manager"),
+            Map.entry(Metric.Source.BLACKBOX, "Blackbox exporter"),
             Map.entry(Metric.Source.KUBE_STATE, "kube-state-metrics"));
 
     @Test
