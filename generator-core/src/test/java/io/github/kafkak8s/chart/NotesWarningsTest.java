@@ -43,6 +43,24 @@ class NotesWarningsTest {
     }
 
     @Test
+    void commandsFitAnOlderTag() throws IOException {
+        Map<String, String> chart = ChartFolder.files(READY);
+        String tls = "tls: {enabled: true, generated: true}\n";
+        String file = " /etc/kafka-k8s/admin.properties --topic hello";
+
+        assertThat(notes(chart, tls + "image: {tag: 4.0.1}"))
+                .contains("--producer.config" + file, "--consumer.config" + file)
+                .doesNotContain("--command-config" + file, "Kafka stores min.insync.replicas");
+        assertThat(notes(chart, tls + "image: {tag: 4.2.0}"))
+                .contains("--command-config" + file, "Kafka stores min.insync.replicas")
+                .doesNotContain("--producer.config", "--consumer.config");
+        assertThat(chart.get("templates/test/pod.yaml").lines())
+                .filteredOn(line -> line.contains("kafka-console-"))
+                .isNotEmpty()
+                .noneMatch(line -> line.contains("--command-config"));
+    }
+
+    @Test
     void settingsInBitnamisVariables() throws IOException {
         String values = "env: {KAFKA_CFG_LOG_RETENTION_HOURS: '-1', KAFKA_CFG_NUM_PARTITIONS: null, TZ: Etc/UTC}";
 

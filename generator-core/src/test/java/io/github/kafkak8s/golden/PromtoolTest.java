@@ -195,10 +195,15 @@ class PromtoolTest {
                 .allMatch(line -> cases().anyMatch(pair -> line.endsWith(" " + pair[0].alert())));
     }
 
-    /** A busy broker in the process of an idle controller, and one of a pool, which has no controller. */
+    /** A busy broker in the process of an idle controller, and one of a pool, which has no controller. The pods may run another Kafka than the description. */
     @ParameterizedTest
-    @CsvSource({"4.1.1, 1.1, 1.9", "4.3.1, 0.55, 0.95"})
-    void aBusyBrokerIsSeenInCombinedMode(String version, String busy, String idle)
+    @CsvSource({
+        "4.1.1, false, 1.1, 1.9",
+        "4.3.1, false, 1.1, 1.9",
+        "4.1.1, true, 0.55, 0.95",
+        "4.3.1, true, 0.55, 0.95"
+    })
+    void aBusyBrokerIsSeenInCombinedMode(String version, boolean hasOwnMeter, String busy, String idle)
             throws IOException, InterruptedException {
         KafkaCluster cluster = KafkaCluster.named("observed")
                 .namespace("kafka")
@@ -212,12 +217,15 @@ class PromtoolTest {
         for (boolean isBusy : new boolean[] {true, false}) {
             String own = isBusy ? " 0.1x600" : " 0.9x600";
             String node = BROKER.replace("%d", "0");
-            List<String> series = List.of(
-                    IDLE + node + " " + (isBusy ? busy : idle) + "x600",
-                    BROKER_IDLE + node + own,
-                    ACTIVE + node + " 1x600");
+            List<String> series =
+                    new ArrayList<>(List.of(IDLE + node + " " + (isBusy ? busy : idle) + "x600", ACTIVE + node + " 1x600"));
+            List<String> ofPool = new ArrayList<>(List.of(IDLE + pool + own));
+            if (hasOwnMeter) {
+                series.add(BROKER_IDLE + node + own);
+                ofPool.add(BROKER_IDLE + pool + own);
+            }
             add(tests, new Case(BUSY, series), isBusy ? FIRES : "[]");
-            add(tests, new Case(BUSY, List.of(IDLE + pool + own, BROKER_IDLE + pool + own)), isBusy ? FIRES : "[]");
+            add(tests, new Case(BUSY, ofPool), isBusy ? FIRES : "[]");
         }
         Files.writeString(folder.resolve("combined-tests.yaml"), tests);
 

@@ -142,8 +142,8 @@ public final class FrameListeners {
                         .filter(subject -> certificates instanceof Certificates.OfSecret)
                         .map(subject -> "{{ " + Json.line(PropertiesText.escape(subject)) + " }}")
                         .orElse(TlsSecret.subject(fullname, "{{ .Release.Namespace }}")));
-        context.put("producerOption", HelmTest.login(layout, "producer"));
-        context.put("consumerOption", HelmTest.login(layout, "consumer"));
+        context.put("producerOption", HelmTest.loginInNotes(layout, "producer"));
+        context.put("consumerOption", HelmTest.loginInNotes(layout, "consumer"));
         context.put("adminServer", AdminConfig.server(layout));
         context.put("replicationPort", layout.replication().get(0).port().number());
         context.put("tlsSecret", clusterSecret());

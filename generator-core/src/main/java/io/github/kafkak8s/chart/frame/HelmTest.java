@@ -26,13 +26,11 @@ import io.github.kafkak8s.model.unit.Size;
 import io.github.kafkak8s.resources.pod.CpuLimits;
 import io.github.kafkak8s.resources.pod.SupportPod;
 import io.github.kafkak8s.text.TextFile;
-import java.util.List;
 
 /** The pod that {@code helm test} starts: it produces a message and consumes it. Manifests have no such pod. */
 public final class HelmTest {
     private static final String TLS = PodNames.TLS + "-" + TlsSecret.CLUSTER;
-    /** Versions whose console tools have an option of their own for the file with the login. */
-    private static final List<String> BEFORE_KIP_1147 = List.of("3.9", "4.0", "4.1");
+    private static final String COMMAND_CONFIG = "--command-config";
 
     private HelmTest() {}
 
@@ -73,12 +71,20 @@ public final class HelmTest {
                 .build();
     }
 
-    /** The option with which a console tool logs in, with a blank before it. Empty if no login is required. */
-    static String login(Layout layout, String tool) {
-        String option = AdminConfig.option(layout.replication().get(0));
-        return BEFORE_KIP_1147.contains(layout.cluster().version().line())
-                ? option.replace("--command-config", "--" + tool + ".config")
-                : option;
+    /**
+     * The option with which a console tool logs in, with a blank before it. Empty if no login is required. The image may contain an older
+     * Kafka than the description, and only this option exists in all of Kafka 3.9 and 4.
+     */
+    private static String login(Layout layout, String tool) {
+        return AdminConfig.option(layout.replication().get(0)).replace(COMMAND_CONFIG, "--" + tool + ".config");
+    }
+
+    /** The same for the notes. From Kafka 4.2 on, the tool would print a warning about that option, so the notes follow the image's tag. */
+    static String loginInNotes(Layout layout, String tool) {
+        return AdminConfig.option(layout.replication().get(0))
+                .replace(
+                        COMMAND_CONFIG,
+                        "--{{ semverCompare \"<4.2.0\" $version | ternary \"" + tool + ".config\" \"command-config\" }}");
     }
 
     /** The address of a client listener that the pod can use without a login. If there is none, the replication port of the first broker. */

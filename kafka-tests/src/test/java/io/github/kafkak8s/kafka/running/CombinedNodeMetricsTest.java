@@ -45,6 +45,7 @@ class CombinedNodeMetricsTest {
 
     private static final Pattern METRIC = Pattern.compile("[a-z_0-9]+(?=\\{)");
     private static final String IDLE = "kafka_server_kafkarequesthandlerpool_";
+    private static final String OWN_METER = IDLE + "brokerrequesthandleravgidlepercent";
 
     @TempDir
     private Path folder;
@@ -63,8 +64,10 @@ class CombinedNodeMetricsTest {
 
             List<String> series =
                     JmxExporter.collect(ConfigFiles.of(layout.brokers()).get("jmx-exporter.yaml"));
-            assertThat(names(series))
-                    .containsAll(used(Alerts.of(layout) + Dashboard.of(layout).toString()));
+            boolean hasOwnMeter = description.version().isAtLeast(4, 2);
+            assertThat(used(Alerts.of(layout) + Dashboard.of(layout).toString()))
+                    .filteredOn(name -> hasOwnMeter || !name.equals(OWN_METER))
+                    .isSubsetOf(names(series));
             assertThat(series)
                     .anyMatch(line -> line.startsWith("kafka_server_socketserver_io_wait_ratio{listener=\"CLIENT\""))
                     .anyMatch(line ->
@@ -75,11 +78,14 @@ class CombinedNodeMetricsTest {
                     .findFirst()
                     .orElseThrow()
                     .expression();
-            String meter = used(alert).stream()
+            // The alert takes the first of its meters that Kafka has.
+            String meter = METRIC.matcher(alert)
+                    .results()
+                    .map(MatchResult::group)
                     .filter(idleNanos()::containsKey)
                     .findFirst()
                     .orElseThrow();
-            double controller = alert.contains(" - count by (pod) (kafka_controller_") ? 1 : 0;
+            double controller = meter.equals(OWN_METER) ? 0 : 1;
             Map<String, Double> idle =
                     whileBusy(cluster.brokers().get(0).address(), shares -> shares.get(meter) - controller < BUSY);
             assertThat(idle.get(meter) - controller).as("%s of %s", meter, idle).isLessThan(BUSY);
