@@ -1,5 +1,7 @@
 package io.github.kafkak8s.changes;
 
+import io.github.kafkak8s.model.companion.Companion;
+import io.github.kafkak8s.model.companion.KafkaPixy;
 import io.github.kafkak8s.changes.running.RunningCluster;
 import io.github.kafkak8s.layout.Layout;
 import io.github.kafkak8s.layout.PodSet;
@@ -23,13 +25,19 @@ import java.util.regex.Pattern;
  *
  * @param kafka version of Kafka; empty for a new cluster
  * @param zooKeeper tag of ZooKeeper's image; empty without ZooKeeper
+ * @param pixy tag of the image of Kafka-Pixy; empty without Kafka-Pixy
  */
-public record RunningVersions(Optional<KafkaVersion> kafka, Optional<String> zooKeeper) {
+public record RunningVersions(Optional<KafkaVersion> kafka, Optional<String> zooKeeper, Optional<String> pixy) {
     private static final String VERSION = "([0-9]+[.][0-9]+[.][0-9]+)";
     private static final Pattern IMAGE = Pattern.compile("(?:^|/)zookeeper:" + VERSION + "$");
 
     private static final Pattern CHART = Pattern.compile("(?m)^appVersion: \"" + VERSION + "\"$");
     private static final Pattern CHART_TAG = Pattern.compile("(?m)^ +zookeeper[.]image[.]tag: " + VERSION + "$");
+
+    private static final Image PIXY = KafkaPixy.standard().settings().image();
+    private static final Pattern PIXY_IMAGE = Pattern.compile("(?:^|/)mailgun/kafka-pixy:" + VERSION + "$");
+    private static final Pattern PIXY_CHART_TAG =
+            Pattern.compile("(?m)^ +companions[.]kafkaPixy[.]image[.]tag: " + VERSION + "$");
 
     /**
      * Reads what was rendered before.
@@ -43,17 +51,20 @@ public record RunningVersions(Optional<KafkaVersion> kafka, Optional<String> zoo
                             .filter(version ->
                                     KafkaVersion.LINES.stream().anyMatch(line -> version.startsWith(line + ".")))
                             .map(KafkaVersion::of),
-                    find(CHART_TAG, files.getOrDefault("known-values.yaml", "")));
+                    find(CHART_TAG, files.getOrDefault("known-values.yaml", "")),
+                    find(PIXY_CHART_TAG, files.getOrDefault("known-values.yaml", "")));
         }
         Map<String, String> sets = new TreeMap<>(files);
         sets.values().removeIf(text -> !text.contains("kind: StatefulSet"));
         RunningCluster cluster = RunningCluster.of(Changes.readable(sets, Map.of()));
-        return new RunningVersions(
-                cluster.version(),
-                cluster.sets().values().stream()
-                        .flatMap(set -> set.podSpec().at("containers").items().stream())
-                        .flatMap(container -> find(IMAGE, container.at("image").text()).stream())
-                        .findFirst());
+        return new RunningVersions(cluster.version(), tag(IMAGE, cluster), tag(PIXY_IMAGE, cluster));
+    }
+
+    private static Optional<String> tag(Pattern image, RunningCluster cluster) {
+        return cluster.sets().values().stream()
+                .flatMap(set -> set.podSpec().at("containers").items().stream())
+                .flatMap(container -> find(image, container.at("image").text()).stream())
+                .findFirst();
     }
 
     private static Optional<String> find(Pattern pattern, String text) {
@@ -65,10 +76,24 @@ public record RunningVersions(Optional<KafkaVersion> kafka, Optional<String> zoo
     public KafkaCluster keptBy(KafkaCluster cluster) {
         KafkaCluster kept = kafka.filter(running -> cluster.namedVersion().isEmpty())
                 .map(cluster::version)
-                .orElse(cluster);
+                .orElse(cluster)
+                .companions(this::withRunningPixy);
         return zooKeeper
                 .flatMap(running -> byDefault(cluster).map(servers -> withTag(kept, servers, running)))
                 .orElse(kept);
+    }
+
+    private Companion<?> withRunningPixy(Companion<?> companion) {
+        if (pixy.isEmpty() || !isStandardPixy(companion)) {
+            return companion;
+        }
+        Image image = companion.settings().image();
+        return companion.image(image.reference(image.parts().tag(pixy.orElseThrow()).toString()));
+    }
+
+    private static boolean isStandardPixy(Companion<?> companion) {
+        return companion instanceof KafkaPixy
+                && companion.settings().image().reference().equals(PIXY.reference());
     }
 
     /** How a description gets newer versions than those that run; nothing where it names one. */
@@ -87,6 +112,11 @@ public record RunningVersions(Optional<KafkaVersion> kafka, Optional<String> zoo
                         .ifPresent(running -> newer.add(
                                 "stays on ZooKeeper " + running + ". To upgrade, add .image(Image.zooKeeper(\""
                                         + image.reference() + "\")) to the ensemble.")));
+        // Without the registry, the image differs from the default, so the description names it.
+        pixy.filter(running -> !running.equals(PIXY.parts().tag()))
+                .filter(running -> cluster.companions().stream().anyMatch(RunningVersions::isStandardPixy))
+                .ifPresent(running -> newer.add("stays on Kafka-Pixy " + running + ". To use the default version, add .image(Image.of(\""
+                        + PIXY.parts().registry("") + "\")) to KafkaPixy."));
         return newer;
     }
 

@@ -1,5 +1,7 @@
 package io.github.kafkak8s.chart;
 
+import io.github.kafkak8s.model.companion.KafkaPixy;
+import java.util.Optional;
 import io.github.kafkak8s.chart.discovery.Derived;
 import io.github.kafkak8s.chart.frame.HelmExpressions;
 import io.github.kafkak8s.chart.template.Type;
@@ -31,7 +33,26 @@ final class DerivedMonitoring {
             rows.add(new Derived<>(helm.brokerCount(), "number of brokers", Type.INTEGER, cluster ->
                     (long) Layout.of(cluster).brokerCount()));
         }
+        pixy(base).ifPresent(pixy -> rows.add(newestKafkaOf(pixy)));
         return rows;
+    }
+
+    /** The Kafka version in the configuration of Kafka-Pixy follows the tag of its image. */
+    private static Derived<KafkaCluster> newestKafkaOf(KafkaPixy pixy) {
+        String tag = "$.Values." + CompanionValues.section(pixy) + ".image.tag";
+        return new Derived<>(
+                tag + " | toString | hasPrefix \"0.17.\" | ternary \"2.1.0\" \"2.3.0\"",
+                "Kafka version of Kafka-Pixy",
+                Type.PLAIN,
+                Derived.Use.CONTENT,
+                cluster -> pixy(cluster).map(KafkaPixy::newestKafka).orElse(null));
+    }
+
+    private static Optional<KafkaPixy> pixy(KafkaCluster cluster) {
+        return cluster.companions().stream()
+                .filter(KafkaPixy.class::isInstance)
+                .map(KafkaPixy.class::cast)
+                .findFirst();
     }
 
     /** The values that start the Job for topics, even without users. */

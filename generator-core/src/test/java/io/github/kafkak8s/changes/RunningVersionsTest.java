@@ -1,5 +1,6 @@
 package io.github.kafkak8s.changes;
 
+import io.github.kafkak8s.model.companion.KafkaPixy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.kafkak8s.Generator;
@@ -24,6 +25,10 @@ class RunningVersionsTest {
     private static final KafkaCluster OLDER_ZOOKEEPER = WITH_ZOOKEEPER.coordination(
             ZooKeeper.ensemble(3).image(Image.zooKeeper("docker.io/library/zookeeper:3.9.2")));
 
+    private static final KafkaCluster WITH_PIXY = WITH_ZOOKEEPER.companions(KafkaPixy.standard());
+    private static final KafkaCluster OTHER_PIXY =
+            WITH_ZOOKEEPER.companions(KafkaPixy.standard().image(Image.of("docker.io/mailgun/kafka-pixy:0.18.0")));
+
     @Test
     void aClusterKeepsTheKafkaThatItRunsUnlessTheDescriptionNamesOne() {
         SortedMap<String, String> running = Generator.manifests(OLDER);
@@ -43,6 +48,37 @@ class RunningVersionsTest {
             assertThat(Generator.manifests(WITH_ZOOKEEPER.registryMirror(mirror), running))
                     .isEqualTo(running);
         }
+    }
+
+    @Test
+    void aClusterKeepsTheKafkaPixyThatItRunsAlsoFromAMirror() {
+        for (String mirror : new String[] {"docker.io", "registry.example.com/mirror"}) {
+            SortedMap<String, String> running = Generator.manifests(OTHER_PIXY.registryMirror(mirror));
+
+            assertThat(running.toString()).contains(mirror + "/mailgun/kafka-pixy:0.18.0", "version: 2.3.0");
+            assertThat(Generator.manifests(WITH_PIXY.registryMirror(mirror), running)).isEqualTo(running);
+        }
+    }
+
+    /** Kafka-Pixy 0.17.0 knows no Kafka after 2.1.0. */
+    @Test
+    void newClustersAndThoseThatFollowTheHintGetTheDefaultKafkaPixy() {
+        SortedMap<String, String> running = Generator.manifests(OTHER_PIXY);
+        String image = "mailgun/kafka-pixy:0.17.0";
+        KafkaCluster named = WITH_ZOOKEEPER.companions(KafkaPixy.standard().image(Image.of(image)));
+
+        assertThat(RunningVersions.of(running).newer(WITH_PIXY))
+                .containsExactly("stays on Kafka-Pixy 0.18.0. To use the default version, add .image(Image.of(\"" + image
+                        + "\")) to KafkaPixy.");
+        assertThat(Generator.manifests(named, running).toString()).contains(image, "version: 2.1.0");
+        assertThat(Generator.manifests(WITH_PIXY, Map.of()).toString()).contains(image, "version: 2.1.0");
+    }
+
+    @Test
+    @Tag("thorough")
+    void aChartThatIsRenderedWithoutManifestsKeepsKafkaPixy() {
+        assertThat(RunningVersions.of(Generator.chart(OTHER_PIXY, ChartInfo.of("1.0.0"))).pixy())
+                .contains("0.18.0");
     }
 
     @Test

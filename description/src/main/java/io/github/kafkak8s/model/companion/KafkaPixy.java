@@ -28,10 +28,10 @@ public record KafkaPixy(CompanionSettings settings) implements Companion<KafkaPi
     private static final int GRPC = 19091;
     private static final int HTTP = 19092;
 
-    /** Runs Kafka-Pixy from its official image. */
+    /** Runs Kafka-Pixy 0.17.0 from its official image. A running cluster keeps its version of Kafka-Pixy. */
     public static KafkaPixy standard() {
         return new KafkaPixy(CompanionSettings.of(
-                        Image.of("docker.io/mailgun/kafka-pixy:0.18.0"),
+                        Image.of("docker.io/mailgun/kafka-pixy:0.17.0"),
                         Resources.of(Cpu.millis(100), Size.mebibytes(256)))
                 .peers(List.of(NetworkPeer.ownNamespace())));
     }
@@ -70,14 +70,19 @@ public record KafkaPixy(CompanionSettings settings) implements Companion<KafkaPi
                   %s:
                     kafka:
                       # The newest that it knows; brokers understand it.
-                      version: 2.3.0
+                      version: %s
                       seed_peers: ["%s"]
                     zoo_keeper:
                       seed_peers: ["%s"]
                 """.formatted(
-                GRPC, HTTP, cluster.clusterName(), cluster.bootstrapServers(), zooKeeper[0].replace(",", "\", \""));
+                GRPC, HTTP, cluster.clusterName(), newestKafka(), cluster.bootstrapServers(), zooKeeper[0].replace(",", "\", \""));
         String chroot = zooKeeper.length > 1 && !zooKeeper[1].isEmpty() ? "      chroot: /" + zooKeeper[1] + "\n" : "";
         return new TreeMap<>(Map.of(FILE, text + chroot));
+    }
+
+    /** Returns the Kafka version in the proxy's configuration. Kafka-Pixy does not start with a version that it does not know. */
+    public String newestKafka() {
+        return settings.image().parts().tag().startsWith("0.17.") ? "2.1.0" : "2.3.0";
     }
 
     @Override
