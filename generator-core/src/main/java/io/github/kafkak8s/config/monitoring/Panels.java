@@ -140,7 +140,7 @@ final class Panels {
                                 "{{consumergroup}} {{topic}}",
                                 "topk(10, sum by (consumergroup, topic) (rate(%s[$__rate_interval])))",
                                 Metric.GROUP_OFFSET),
-                Panel.of("Members of consumer groups", "short")
+                Panel.of("Members of groups (0 with group.protocol=consumer)", "short")
                         .line("{{consumergroup}}", "max by (consumergroup) (%s)", Metric.GROUP_MEMBERS),
                 Panel.of("Records written", "cps").line("{{topic}}", TOP_TOPICS, Metric.TOPIC_END));
     }
