@@ -39,6 +39,9 @@ public sealed interface Certificates {
      * <p>The issuer must write its CA certificate to {@code ca.crt}. Public CAs such as Let's Encrypt do not, so you can use them only for
      * {@linkplain Listener#certificates a listener's own certificates}.
      *
+     * <p>The issuer must sign ECDSA P-256 keys, and keep {@code OU} and {@code O} of the requested subject. With Vault, use the path
+     * {@code sign-verbatim}, because a role requires RSA by default and replaces both attributes.
+     *
      * <p>Caution: a client with any certificate from the same CA can connect to listeners with mutual TLS. Use a separate CA for this
      * cluster. Anyone who can create a {@code Certificate} for this issuer can choose any subject, including a super user's subject.
      *

@@ -53,6 +53,8 @@ metadata: {name: kafka-ca}
 spec: {ca: {secretName: kafka-ca}}
 ```
 
+Another issuer must fill `ca.crt`, sign ECDSA P-256 keys, and keep the requested subject. With Vault, use the path `sign-verbatim`, or a role with `key_type=ec` and the release's namespace as `ou`.
+
 If a new certificate lacks a name, for example after a scale-down, Kafka loads it only with `ssl.allow.san.changes=true`. The chart sets this, but a pod has the setting only from its next start.
 After such a change, search the pods' logs for `certificates.sh: ERROR`. If you find that line, restart the pods before the old certificate expires.
 
