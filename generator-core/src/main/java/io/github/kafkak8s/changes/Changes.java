@@ -76,7 +76,7 @@ public record Changes(List<Refusal> refusals, List<Refusal> accepted, List<Findi
                     Effect.NONE,
                     String.join(", ", merged)
                             + ": contains merge conflict markers, so both sides are compared with the new manifests."
-                            + " Files without markers are compared only as Git left them. After git revert, run"
+                            + " Files without markers are compared only as Git left them. A revert to a shorter retention deletes records. After git revert, run"
                             + " mvn kafka-k8s:plan -Dkafka-k8s.before=HEAD before you commit.");
         }
         RunningCluster after = RunningCluster.of(rendered);
