@@ -1,7 +1,5 @@
 package io.github.kafkak8s.changes;
 
-import io.github.kafkak8s.model.companion.Companion;
-import io.github.kafkak8s.model.companion.KafkaPixy;
 import io.github.kafkak8s.changes.running.RunningCluster;
 import io.github.kafkak8s.layout.Layout;
 import io.github.kafkak8s.layout.PodSet;
@@ -9,6 +7,8 @@ import io.github.kafkak8s.model.KRaft;
 import io.github.kafkak8s.model.KafkaCluster;
 import io.github.kafkak8s.model.KafkaVersion;
 import io.github.kafkak8s.model.ZooKeeper;
+import io.github.kafkak8s.model.companion.Companion;
+import io.github.kafkak8s.model.companion.KafkaPixy;
 import io.github.kafkak8s.model.pod.Image;
 import java.lang.module.ModuleDescriptor.Version;
 import java.util.ArrayList;
@@ -88,7 +88,8 @@ public record RunningVersions(Optional<KafkaVersion> kafka, Optional<String> zoo
             return companion;
         }
         Image image = companion.settings().image();
-        return companion.image(image.reference(image.parts().tag(pixy.orElseThrow()).toString()));
+        return companion.image(
+                image.reference(image.parts().tag(pixy.orElseThrow()).toString()));
     }
 
     private static boolean isStandardPixy(Companion<?> companion) {
@@ -115,8 +116,9 @@ public record RunningVersions(Optional<KafkaVersion> kafka, Optional<String> zoo
         // Without the registry, the image differs from the default, so the description names it.
         pixy.filter(running -> !running.equals(PIXY.parts().tag()))
                 .filter(running -> cluster.companions().stream().anyMatch(RunningVersions::isStandardPixy))
-                .ifPresent(running -> newer.add("stays on Kafka-Pixy " + running + ". To use the default version, add .image(Image.of(\""
-                        + PIXY.parts().registry("") + "\")) to KafkaPixy."));
+                .ifPresent(running -> newer.add(
+                        "stays on Kafka-Pixy " + running + ". To use the default version, add .image(Image.of(\""
+                                + PIXY.parts().registry("") + "\")) to KafkaPixy."));
         return newer;
     }
 

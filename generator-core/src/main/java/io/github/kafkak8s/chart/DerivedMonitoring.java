@@ -1,7 +1,5 @@
 package io.github.kafkak8s.chart;
 
-import io.github.kafkak8s.model.companion.KafkaPixy;
-import java.util.Optional;
 import io.github.kafkak8s.chart.discovery.Derived;
 import io.github.kafkak8s.chart.frame.HelmExpressions;
 import io.github.kafkak8s.chart.template.Type;
@@ -9,8 +7,10 @@ import io.github.kafkak8s.chart.values.CompanionValues;
 import io.github.kafkak8s.layout.DataVolume;
 import io.github.kafkak8s.layout.Layout;
 import io.github.kafkak8s.model.KafkaCluster;
+import io.github.kafkak8s.model.companion.KafkaPixy;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** What alerts and companions derive from several values. */
 final class DerivedMonitoring {

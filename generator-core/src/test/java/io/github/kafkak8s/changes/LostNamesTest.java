@@ -66,9 +66,11 @@ class LostNamesTest {
     void theNewSettingIsNoReasonForARestart() {
         KafkaCluster tuned = FIVE.brokers(Brokers.of(5).config(c -> c.set("num.io.threads", "9")));
 
-        assertThat(Changes.between(withoutSwitches(FIVE), Generator.manifests(FIVE)).others())
+        assertThat(Changes.between(withoutSwitches(FIVE), Generator.manifests(FIVE))
+                        .others())
                 .isEmpty();
-        assertThat(Changes.between(withoutSwitches(FIVE), Generator.manifests(tuned)).notes())
+        assertThat(Changes.between(withoutSwitches(FIVE), Generator.manifests(tuned))
+                        .notes())
                 .anyMatch(note -> note.contains("server.properties (num.io.threads)"));
     }
 
@@ -99,7 +101,8 @@ class LostNamesTest {
 
     @Test
     void podsThatRestartAnywayOrLackTheCertificateNeedNoStep() {
-        Listener moved = PUBLIC.access(Access.addresses("k{id}.example.org:9094").viaLoadBalancers());
+        Listener moved =
+                PUBLIC.access(Access.addresses("k{id}.example.org:9094").viaLoadBalancers());
         Listener own = PUBLIC.certificates(Certificates.issuedBy("public"));
 
         assertThat(steps(changes(FIVE, FIVE.listeners(moved))))

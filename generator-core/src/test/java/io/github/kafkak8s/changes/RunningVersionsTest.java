@@ -1,6 +1,5 @@
 package io.github.kafkak8s.changes;
 
-import io.github.kafkak8s.model.companion.KafkaPixy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.kafkak8s.Generator;
@@ -9,6 +8,7 @@ import io.github.kafkak8s.model.KRaft;
 import io.github.kafkak8s.model.KafkaCluster;
 import io.github.kafkak8s.model.KafkaVersion;
 import io.github.kafkak8s.model.ZooKeeper;
+import io.github.kafkak8s.model.companion.KafkaPixy;
 import io.github.kafkak8s.model.pod.Image;
 import java.util.Map;
 import java.util.SortedMap;
@@ -56,7 +56,8 @@ class RunningVersionsTest {
             SortedMap<String, String> running = Generator.manifests(OTHER_PIXY.registryMirror(mirror));
 
             assertThat(running.toString()).contains(mirror + "/mailgun/kafka-pixy:0.18.0", "version: 2.3.0");
-            assertThat(Generator.manifests(WITH_PIXY.registryMirror(mirror), running)).isEqualTo(running);
+            assertThat(Generator.manifests(WITH_PIXY.registryMirror(mirror), running))
+                    .isEqualTo(running);
         }
     }
 
@@ -68,8 +69,8 @@ class RunningVersionsTest {
         KafkaCluster named = WITH_ZOOKEEPER.companions(KafkaPixy.standard().image(Image.of(image)));
 
         assertThat(RunningVersions.of(running).newer(WITH_PIXY))
-                .containsExactly("stays on Kafka-Pixy 0.18.0. To use the default version, add .image(Image.of(\"" + image
-                        + "\")) to KafkaPixy.");
+                .containsExactly("stays on Kafka-Pixy 0.18.0. To use the default version, add .image(Image.of(\""
+                        + image + "\")) to KafkaPixy.");
         assertThat(Generator.manifests(named, running).toString()).contains(image, "version: 2.1.0");
         assertThat(Generator.manifests(WITH_PIXY, Map.of()).toString()).contains(image, "version: 2.1.0");
     }
@@ -77,7 +78,8 @@ class RunningVersionsTest {
     @Test
     @Tag("thorough")
     void aChartThatIsRenderedWithoutManifestsKeepsKafkaPixy() {
-        assertThat(RunningVersions.of(Generator.chart(OTHER_PIXY, ChartInfo.of("1.0.0"))).pixy())
+        assertThat(RunningVersions.of(Generator.chart(OTHER_PIXY, ChartInfo.of("1.0.0")))
+                        .pixy())
                 .contains("0.18.0");
     }
 

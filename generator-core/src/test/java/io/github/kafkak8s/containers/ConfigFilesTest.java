@@ -1,12 +1,12 @@
 package io.github.kafkak8s.containers;
 
-import io.github.kafkak8s.config.security.TlsConfig;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.kafkak8s.check.settings.SecurityKeys;
 import io.github.kafkak8s.config.LoggingConfig;
 import io.github.kafkak8s.config.ServerProperties;
 import io.github.kafkak8s.config.ZooKeeperConfig;
+import io.github.kafkak8s.config.security.TlsConfig;
 import io.github.kafkak8s.golden.Samples;
 import io.github.kafkak8s.layout.Heap;
 import io.github.kafkak8s.layout.Layout;

@@ -32,8 +32,8 @@ class FragmentsTest {
     private static final Pattern YAML = Pattern.compile("^```yaml\n(.+?)^```", Pattern.DOTALL | Pattern.MULTILINE);
 
     /** Objects of Argo CD, Flux, Istio, kind and the Prometheus operator, of which no schema is among the test resources. */
-    private static final Set<String> WITHOUT_SCHEMA =
-            Set.of("AuthorizationPolicy", "Cluster", "Application", "GitRepository", "HelmRelease", "OCIRepository", "Probe");
+    private static final Set<String> WITHOUT_SCHEMA = Set.of(
+            "AuthorizationPolicy", "Cluster", "Application", "GitRepository", "HelmRelease", "OCIRepository", "Probe");
 
     static Stream<String> documents() throws IOException {
         return DocumentsTest.documents();

@@ -197,11 +197,7 @@ class PromtoolTest {
 
     /** A busy broker in the process of an idle controller, and one of a pool, which has no controller. The pods may run another Kafka than the description. */
     @ParameterizedTest
-    @CsvSource({
-        "4.1.1, false, 1.1, 1.9",
-        "4.3.1, false, 1.1, 1.9",
-        "4.1.1, true, 0.55, 0.95",
-        "4.3.1, true, 0.55, 0.95"
+    @CsvSource({"4.1.1, false, 1.1, 1.9", "4.3.1, false, 1.1, 1.9", "4.1.1, true, 0.55, 0.95", "4.3.1, true, 0.55, 0.95"
     })
     void aBusyBrokerIsSeenInCombinedMode(String version, boolean hasOwnMeter, String busy, String idle)
             throws IOException, InterruptedException {
@@ -217,8 +213,8 @@ class PromtoolTest {
         for (boolean isBusy : new boolean[] {true, false}) {
             String own = isBusy ? " 0.1x600" : " 0.9x600";
             String node = BROKER.replace("%d", "0");
-            List<String> series =
-                    new ArrayList<>(List.of(IDLE + node + " " + (isBusy ? busy : idle) + "x600", ACTIVE + node + " 1x600"));
+            List<String> series = new ArrayList<>(
+                    List.of(IDLE + node + " " + (isBusy ? busy : idle) + "x600", ACTIVE + node + " 1x600"));
             List<String> ofPool = new ArrayList<>(List.of(IDLE + pool + own));
             if (hasOwnMeter) {
                 series.add(BROKER_IDLE + node + own);

@@ -75,7 +75,12 @@ public record KafkaPixy(CompanionSettings settings) implements Companion<KafkaPi
                     zoo_keeper:
                       seed_peers: ["%s"]
                 """.formatted(
-                GRPC, HTTP, cluster.clusterName(), newestKafka(), cluster.bootstrapServers(), zooKeeper[0].replace(",", "\", \""));
+                        GRPC,
+                        HTTP,
+                        cluster.clusterName(),
+                        newestKafka(),
+                        cluster.bootstrapServers(),
+                        zooKeeper[0].replace(",", "\", \""));
         String chroot = zooKeeper.length > 1 && !zooKeeper[1].isEmpty() ? "      chroot: /" + zooKeeper[1] + "\n" : "";
         return new TreeMap<>(Map.of(FILE, text + chroot));
     }

@@ -22,7 +22,8 @@ final class LostNames {
         after.objects()
                 .ofKind(KIND)
                 .map(Part::name)
-                .filter(secret -> !before.objects().find(KIND, before.namespace(), secret).isEmpty())
+                .filter(secret ->
+                        !before.objects().find(KIND, before.namespace(), secret).isEmpty())
                 .forEach(secret -> check(before, after, secret, findings));
     }
 
@@ -39,7 +40,8 @@ final class LostNames {
                                 ? " Within a week after a Kafka container has loaded the certificate, the container restarts."
                                 : ""));
         before.common(after).forEach((was, is) -> {
-            boolean restarts = !was.object().at("spec", "template").equals(is.object().at("spec", "template"));
+            boolean restarts =
+                    !was.object().at("spec", "template").equals(is.object().at("spec", "template"));
             if (!restarts && isKafkaWith(is, secret)) {
                 runningPods(was, is, findings);
             }
@@ -49,7 +51,8 @@ final class LostNames {
     private static boolean isKafkaWith(RunningSet set, String secret) {
         return (set.isBroker() || set.isController())
                 && set.podSpec().at("volumes").items().stream()
-                        .anyMatch(volume -> volume.at("secret", "secretName").text().equals(secret));
+                        .anyMatch(volume ->
+                                volume.at("secret", "secretName").text().equals(secret));
     }
 
     /** The manifests do not show when a pod started, so a setting in the old manifests is no proof that running pods have it. */
@@ -61,14 +64,16 @@ final class LostNames {
                     Effect.DYNAMIC,
                     is.name() + ": pods that started without " + setting
                             + " refuse a certificate that has lost a name, and fail when the old certificate expires."
-                            + " Ten minutes after the change, read their logs. If a log shows an ERROR, run: " + restart,
+                            + " Ten minutes after the change, read their logs. If a log shows an ERROR, run: "
+                            + restart,
                     "kubectl logs -n " + is.namespace() + " -l app.kubernetes.io/instance=" + is.label("instance")
                             + ",app.kubernetes.io/component=" + is.label("component")
                             + " -c kafka --prefix --since=1h --tail=-1 | grep certificates.sh");
         } else {
             findings.afterwards(
                     Effect.ROLLING_RESTART,
-                    is.name() + ": restart the pods when the Secret has the new certificate. They started without " + setting
+                    is.name() + ": restart the pods when the Secret has the new certificate. They started without "
+                            + setting
                             + ", so they refuse a certificate that has lost a name, and fail when the old certificate expires.",
                     restart,
                     is.awaitRollout());

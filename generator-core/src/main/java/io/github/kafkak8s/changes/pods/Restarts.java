@@ -1,11 +1,11 @@
 package io.github.kafkak8s.changes.pods;
 
-import io.github.kafkak8s.layout.RenderedKeys;
 import io.github.kafkak8s.changes.finding.Effect;
 import io.github.kafkak8s.changes.finding.Findings;
 import io.github.kafkak8s.changes.running.PodData;
 import io.github.kafkak8s.changes.running.RunningCluster;
 import io.github.kafkak8s.changes.running.RunningSet;
+import io.github.kafkak8s.layout.RenderedKeys;
 import io.github.kafkak8s.yaml.Part;
 import java.util.ArrayList;
 import java.util.List;
@@ -185,7 +185,8 @@ public final class Restarts {
         List<String> keys = new Part(was.settings())
                 .differences(new Part(is.settings())).stream()
                         // The generator's lines with these keys are not a part of the checksum.
-                        .filter(key -> !key.equals(RenderedKeys.FEWER_NAMES) && !key.endsWith(RenderedKeys.OTHER_SUBJECT))
+                        .filter(key ->
+                                !key.equals(RenderedKeys.FEWER_NAMES) && !key.endsWith(RenderedKeys.OTHER_SUBJECT))
                         .toList();
         return keys.isEmpty()
                 ? ""

@@ -84,7 +84,8 @@ public final class HelmTest {
         return AdminConfig.option(layout.replication().get(0))
                 .replace(
                         COMMAND_CONFIG,
-                        "--{{ semverCompare \"<4.2.0\" $version | ternary \"" + tool + ".config\" \"command-config\" }}");
+                        "--{{ semverCompare \"<4.2.0\" $version | ternary \"" + tool
+                                + ".config\" \"command-config\" }}");
     }
 
     /** The address of a client listener that the pod can use without a login. If there is none, the replication port of the first broker. */

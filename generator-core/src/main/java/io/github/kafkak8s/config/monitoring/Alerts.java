@@ -1,15 +1,15 @@
 package io.github.kafkak8s.config.monitoring;
 
-import io.github.kafkak8s.model.listener.Certificates;
-import java.util.function.UnaryOperator;
 import io.github.kafkak8s.layout.DataVolume;
 import io.github.kafkak8s.layout.Labels;
 import io.github.kafkak8s.layout.Layout;
 import io.github.kafkak8s.layout.PodSet;
 import io.github.kafkak8s.layout.TlsSecret;
+import io.github.kafkak8s.model.listener.Certificates;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -192,7 +192,8 @@ public final class Alerts {
 
     /** A renewed Secret does not prove that Kafka uses the new certificate, and Kafka has no metric about its certificates. */
     private void certificatesOfPods() {
-        String action = "Search the pod's log for certificates.sh, and restart the pod before the old certificate expires.";
+        String action =
+                "Search the pod's log for certificates.sh, and restart the pod before the old certificate expires.";
         startedBeforeRenewal()
                 .ifPresent(expression -> warning(
                         "KafkaKeepsOldCertificate",

@@ -22,7 +22,8 @@ final class ClusterPods {
             case KAFKA_EXPORTER -> selector(exporter());
             case CERT_MANAGER -> certificates("exported_namespace");
             case BLACKBOX ->
-                "namespace=\"" + layout.cluster().namespace().name() + "\",job=\"" + layout.cluster().name() + "-certificates\"";
+                "namespace=\"" + layout.cluster().namespace().name() + "\",job=\""
+                        + layout.cluster().name() + "-certificates\"";
             case KUBE_STATE ->
                 "namespace=\"" + layout.cluster().namespace().name() + "\",cronjob=\""
                         + Names.certificates(layout.cluster()) + "\"";
@@ -56,7 +57,8 @@ final class ClusterPods {
 
     /** Selects the cluster's own certificate, whatever Prometheus calls its namespace. */
     String ownCertificate(String namespaceLabel) {
-        return namespaceLabel + "=\"" + layout.cluster().namespace().name() + "\",name=\"" + TlsSecret.clusterSecret(layout) + "\"";
+        return namespaceLabel + "=\"" + layout.cluster().namespace().name() + "\",name=\""
+                + TlsSecret.clusterSecret(layout) + "\"";
     }
 
     /** The pod sets that connect to KRaft controllers, and whose containers therefore restart after each renewal. */

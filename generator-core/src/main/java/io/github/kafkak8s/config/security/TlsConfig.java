@@ -1,9 +1,9 @@
 package io.github.kafkak8s.config.security;
 
-import io.github.kafkak8s.layout.RenderedKeys;
 import io.github.kafkak8s.layout.Endpoint;
 import io.github.kafkak8s.layout.Layout;
 import io.github.kafkak8s.layout.PodSet;
+import io.github.kafkak8s.layout.RenderedKeys;
 import io.github.kafkak8s.layout.TlsSecret;
 import io.github.kafkak8s.model.listener.Inherited.Login;
 import io.github.kafkak8s.model.listener.Listener;

@@ -61,7 +61,8 @@ class CertificateReloadTest {
                 "/etc/kafka-tls/public/tls.key", old.key(),
                 "/etc/kafka-tls/public/tls.crt", old.chain());
 
-        try (LocalCluster running = LocalCluster.start(cluster, Files.createDirectories(folder.resolve("claims")), secrets)) {
+        try (LocalCluster running =
+                LocalCluster.start(cluster, Files.createDirectories(folder.resolve("claims")), secrets)) {
             assertThat(running.complaints()).isEmpty();
             KafkaNode broker = running.brokers().get(0);
             assertThat(serves(broker.address(INTERNAL), old)).isTrue();
@@ -80,12 +81,18 @@ class CertificateReloadTest {
     /** Changes the dynamic setting that certificates.sh changes. */
     private static void reread(KafkaNode broker) throws InterruptedException, ExecutionException {
         Map<String, Object> settings = Map.of(
-                "bootstrap.servers", broker.address(INTERNAL),
-                "security.protocol", "SSL",
-                "ssl.keystore.type", "PEM",
-                "ssl.keystore.location", broker.setting("ssl.keystore.location"),
-                "ssl.truststore.type", "PEM",
-                "ssl.truststore.location", broker.setting("ssl.truststore.location"));
+                "bootstrap.servers",
+                broker.address(INTERNAL),
+                "security.protocol",
+                "SSL",
+                "ssl.keystore.type",
+                "PEM",
+                "ssl.keystore.location",
+                broker.setting("ssl.keystore.location"),
+                "ssl.truststore.type",
+                "PEM",
+                "ssl.truststore.location",
+                broker.setting("ssl.truststore.location"));
         ConfigEntry entry = new ConfigEntry("listener.name.replication_tls.ssl.keystore.type", "PEM");
         try (Admin admin = Admin.create(settings)) {
             admin.incrementalAlterConfigs(Map.of(
@@ -100,13 +107,16 @@ class CertificateReloadTest {
             throws IOException, GeneralSecurityException, InterruptedException {
         long end = Patience.EXPECTED.deadline();
         while (!serves(address, certificate)) {
-            assertThat(System.nanoTime()).as("%s keeps the old certificate", address).isLessThan(end);
+            assertThat(System.nanoTime())
+                    .as("%s keeps the old certificate", address)
+                    .isLessThan(end);
             TimeUnit.MILLISECONDS.sleep(200);
         }
     }
 
     /** Whether a client that trusts only this self-signed certificate accepts the server. */
-    private static boolean serves(String address, LocalCertificate expected) throws IOException, GeneralSecurityException {
+    private static boolean serves(String address, LocalCertificate expected)
+            throws IOException, GeneralSecurityException {
         Certificate certificate = CertificateFactory.getInstance("X.509")
                 .generateCertificate(new ByteArrayInputStream(expected.chain().getBytes(StandardCharsets.UTF_8)));
         KeyStore trusted = KeyStore.getInstance("PKCS12");
