@@ -1,12 +1,17 @@
 package io.github.kafkak8s.kafka.running;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.kafkak8s.kafka.KafkaJars;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.TopicDescription;
@@ -16,6 +21,10 @@ import org.apache.kafka.common.config.ConfigResource;
 
 /** Reads where a running Kafka has placed its replicas. */
 final class PlacedReplicas implements AutoCloseable {
+    static final boolean CAN_CORDON = !KafkaJars.version().matches("3[.].*|4[.][0-2][.].*");
+
+    private static final String CORDONED = "cordoned.log.dirs";
+
     private final Admin admin;
 
     PlacedReplicas(String bootstrap) {
@@ -31,6 +40,19 @@ final class PlacedReplicas implements AutoCloseable {
         admin.createTopics(List.of(new NewTopic(topic, partitions, (short) copies).configs(settings)))
                 .all()
                 .get();
+    }
+
+    boolean exists(String topic) throws ExecutionException, InterruptedException {
+        return admin.listTopics().names().get().contains(topic);
+    }
+
+    /** Waits for a condition, because brokers learn of a change a moment after the controller. */
+    void await(Callable<Boolean> condition) throws Exception {
+        long end = Patience.EXPECTED.deadline();
+        while (!condition.call()) {
+            assertThat(System.nanoTime()).as("time to wait").isLessThan(end);
+            Thread.sleep(200);
+        }
     }
 
     TopicPartitionInfo firstPartition(String topic) throws ExecutionException, InterruptedException {
@@ -51,6 +73,30 @@ final class PlacedReplicas implements AutoCloseable {
                 .get(resource)
                 .get("min.insync.replicas");
         return (entry.source() == ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG ? "" : "default ") + entry.value();
+    }
+
+    /** Cordons a broker as an earlier Job would have, if this Kafka has cordons. */
+    void cordon(int broker) throws Exception {
+        if (CAN_CORDON) {
+            AlterConfigOp all = new AlterConfigOp(new ConfigEntry(CORDONED, "*"), AlterConfigOp.OpType.SET);
+            admin.incrementalAlterConfigs(Map.of(broker(broker), List.of(all)))
+                    .all()
+                    .get();
+            await(() -> isCordoned(broker));
+        }
+    }
+
+    boolean isCordoned(int broker) throws ExecutionException, InterruptedException {
+        ConfigEntry entry = admin.describeConfigs(List.of(broker(broker)))
+                .all()
+                .get()
+                .get(broker(broker))
+                .get(CORDONED);
+        return entry != null && "*".equals(entry.value());
+    }
+
+    private static ConfigResource broker(int id) {
+        return new ConfigResource(ConfigResource.Type.BROKER, Integer.toString(id));
     }
 
     /** The number of replicas on each broker. */

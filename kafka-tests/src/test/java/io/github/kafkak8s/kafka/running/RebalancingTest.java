@@ -1,19 +1,19 @@
 package io.github.kafkak8s.kafka.running;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assumptions.assumeThat;
 
 import io.github.kafkak8s.kafka.KafkaJars;
 import io.github.kafkak8s.model.Brokers;
 import io.github.kafkak8s.model.KafkaCluster;
 import io.github.kafkak8s.model.KafkaVersion;
-import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.ExecutionException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,7 +23,7 @@ class RebalancingTest {
     private Path folder;
 
     @Test
-    void brokersLeaveAndComeBack() throws IOException, InterruptedException, ExecutionException {
+    void brokersLeaveAndComeBack() throws Exception {
         KafkaCluster description = KafkaCluster.named("shop")
                 .version(KafkaVersion.of(KafkaJars.version()))
                 .brokers(Brokers.of(1))
@@ -60,7 +60,51 @@ class RebalancingTest {
                 assertThat(described.run("rebalance")).contains("-> [", "exit code 0");
                 assertThat(replicas.byBroker()).containsOnlyKeys(0, 100, 101, 102);
                 assertThat(replicas.throttles("orders", 102)).isEmpty();
+
+                // Broker 102 leads some partitions of each topic, and a leader keeps its replica when the factor
+                // changes.
+                Files.writeString(file, Files.readString(file).replace("leaving=", "leaving=102"));
+                replicas.create("payments", 4, 4);
+                replicas.await(() -> replicas.exists("payments"));
+                replicas.cordon(102);
+                described.topic("payments", "replication.factor=3").topic("clicks", "replication.factor=2");
+                assertThat(described.run("rebalance")).endsWith("exit code 0");
+                replicas.await(() -> !replicas.byBroker().containsKey(102));
+                assertThat(replicas.byBroker().values().stream()
+                                .mapToInt(count -> count)
+                                .sum())
+                        .isEqualTo(12 * 2 + 7 * 2 + 4 * 3);
+                assertThat(replicas.isCordoned(102)).isEqualTo(PlacedReplicas.CAN_CORDON);
             }
+        }
+    }
+
+    @Test
+    @Tag("thorough")
+    void aCordonInTheDescriptionIsNamed() throws Exception {
+        assumeThat(PlacedReplicas.CAN_CORDON).isTrue();
+        KafkaCluster description = KafkaCluster.named("shop")
+                .version(KafkaVersion.of(KafkaJars.version()))
+                .brokers(Brokers.of(1))
+                .brokerPool("more", Brokers.of(1).firstNodeId(100).config(c -> c.set("cordoned.log.dirs", "*")));
+        try (LocalCluster cluster = LocalCluster.start(description, Files.createDirectories(folder.resolve("claims")));
+                PlacedReplicas replicas =
+                        new PlacedReplicas(cluster.brokers().get(0).address())) {
+            assertThat(cluster.complaints()).isEmpty();
+            replicas.create("orders", 4, 1);
+            replicas.await(() -> replicas.exists("orders"));
+            Provisioning described =
+                    new Provisioning(folder, cluster.brokers().get(0).address(), URI.create("http://localhost:1"));
+            described.with(
+                    "REBALANCING",
+                    described
+                            .file("rebalancing", "brokers=0,100\nbytes.per.second=1000")
+                            .toString());
+
+            assertThat(described.patience(2).run("rebalance"))
+                    .doesNotContain("gets new partitions again")
+                    .endsWith("includes broker 100, but all its log directories are cordoned. Remove cordoned.log.dirs"
+                            + " from the settings of this broker, then run this Job again\nexit code 1");
         }
     }
 }

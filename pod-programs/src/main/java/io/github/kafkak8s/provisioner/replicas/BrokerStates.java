@@ -46,39 +46,50 @@ final class BrokerStates {
     /**
      * Keeps new partitions away from leaving brokers, and allows new partitions again on the brokers that stay.
      *
+     * @param resized the partitions that get another replication factor next. Kafka refuses a list of replicas with a cordoned broker, even
+     *     if that replica exists already, so the leaving brokers in these lists are not cordoned for now.
+     * @return whether a broker's setting has changed
      * @see <a
      *     href="https://cwiki.apache.org/confluence/display/KAFKA/KIP-1066%3A+Mechanism+to+cordon+brokers+and+log+directories">KIP-1066:
      *     Cordoned log directories</a>
      */
-    void cordon(Rebalancing described) {
+    boolean cordon(Rebalancing described, List<Partition> resized) {
+        Set<Integer> closed = new TreeSet<>(described.leaving());
+        resized.forEach(partition -> partition.replicas().forEach(closed::remove));
         Map<ConfigResource, Collection<AlterConfigOp>> changes = new HashMap<>();
-        // Only a running broker can report its own settings.
+        // Only a running broker can report or change its own settings.
         List<ConfigResource> brokers = running().stream()
                 .filter(described.brokers()::contains)
                 .map(ConfigChanges::broker)
                 .toList();
         get(admin.describeConfigs(brokers).all()).forEach((broker, config) -> {
             ConfigEntry cordoned = config.get(CORDONED);
-            boolean leaves = described.leaving().contains(Integer.valueOf(broker.name()));
-            if (cordoned != null && leaves != ALL.equals(cordoned.value())) {
-                changes.put(
-                        broker,
-                        leaves ? ConfigChanges.set(List.of(CORDONED), ALL) : ConfigChanges.delete(List.of(CORDONED)));
+            if (cordoned == null) {
+                return;
+            }
+            boolean isCordoned = ALL.equals(cordoned.value());
+            if (closed.contains(Integer.valueOf(broker.name()))) {
+                if (!isCordoned) {
+                    changes.put(broker, ConfigChanges.set(List.of(CORDONED), ALL));
+                }
+            } else if (isCordoned && cordoned.source() == ConfigEntry.ConfigSource.DYNAMIC_BROKER_CONFIG) {
+                changes.put(broker, ConfigChanges.delete(List.of(CORDONED)));
             }
         });
-        admin.incrementalAlterConfigs(changes).values().forEach((broker, answer) -> {
+        boolean changed = false;
+        for (var answer : admin.incrementalAlterConfigs(changes).values().entrySet()) {
+            int broker = Integer.parseInt(answer.getKey().name());
             try {
-                get(answer);
-                report.change("broker " + broker.name() + ": "
-                        + (described.leaving().contains(Integer.valueOf(broker.name()))
-                                ? "gets no new partitions"
-                                : "gets new partitions again"));
+                get(answer.getValue());
+                changed = true;
+                report.change("broker " + broker + ": "
+                        + (closed.contains(broker) ? "gets no new partitions" : "gets new partitions again"));
             } catch (ApiException e) {
                 // The cluster's feature levels are older than its brokers, and do not allow cordoning yet.
-                report.say("broker " + broker.name() + ": may get new partitions, because Kafka says: "
-                        + Answers.sentence(e));
+                report.say("broker " + broker + ": may get new partitions, because Kafka says: " + Answers.sentence(e));
             }
-        });
+        }
+        return changed;
     }
 
     /** Unregisters the brokers that are no longer described, once they have stopped and if they hold no replica. */

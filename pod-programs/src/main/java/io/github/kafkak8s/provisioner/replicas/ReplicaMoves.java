@@ -27,6 +27,7 @@ import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
+import org.apache.kafka.common.errors.InvalidReplicaAssignmentException;
 import org.apache.kafka.common.errors.NoReassignmentInProgressException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
@@ -50,6 +51,8 @@ public final class ReplicaMoves {
     private final Minimums minimums;
     private final BrokerStates states;
     private final KnownMoves known = new KnownMoves();
+    /** How many plans in a row Kafka has refused because of a cordoned broker. */
+    private int refusals;
 
     public ReplicaMoves(Admin admin, Report report, Path file, Path topics, int patienceSeconds) {
         this.admin = admin;
@@ -76,7 +79,6 @@ public final class ReplicaMoves {
         while (moved) {
             await();
             described = Rebalancing.read(file);
-            states.cordon(described);
             // The racks are read first, because that may wait for a long time, and the in-sync replicas change
             // meanwhile.
             Map<Integer, String> racks = racks(described.staying());
@@ -87,6 +89,12 @@ public final class ReplicaMoves {
                 continue;
             }
             List<Partition> plan = ReplicaPlan.resized(racks, factors(), partitions, PARTITIONS);
+            if (states.cordon(described, plan)) {
+                // A broker tells the controller about its cordon with a heartbeat, and can get new partitions until
+                // then.
+                Thread.sleep(PAUSE_MILLIS);
+                continue;
+            }
             if (plan.isEmpty()) {
                 // Release the minimums before other moves replace the throttles, which mark the topics that have
                 // grown.
@@ -175,7 +183,7 @@ public final class ReplicaMoves {
         }
     }
 
-    private void move(Map<String, Partition> before, List<Partition> plan) {
+    private void move(Map<String, Partition> before, List<Partition> plan) throws InterruptedException {
         Map<TopicPartition, Optional<NewPartitionReassignment>> request = new HashMap<>();
         for (Partition partition : plan) {
             request.put(
@@ -184,6 +192,7 @@ public final class ReplicaMoves {
         }
         Map<TopicPartition, KafkaFuture<Void>> answers =
                 admin.alterPartitionReassignments(request).values();
+        String cordoned = null;
         for (Partition partition : plan) {
             try {
                 get(answers.get(new TopicPartition(partition.topic(), partition.number())));
@@ -192,7 +201,21 @@ public final class ReplicaMoves {
                         + before.get(partition.toString()).replicas() + " -> " + partition.replicas());
             } catch (UnknownTopicOrPartitionException | NoReassignmentInProgressException deleted) {
                 // The topic has been deleted, so the next round no longer finds the partition.
+            } catch (InvalidReplicaAssignmentException e) {
+                if (!Answers.sentence(e).contains("cordoned")) {
+                    throw e;
+                }
+                cordoned = "partition " + partition + ": " + Answers.sentence(e);
             }
+        }
+        if (cordoned == null) {
+            refusals = 0;
+        } else if (++refusals > patienceSeconds) {
+            throw new ProvisioningException(
+                    cordoned + ". Remove cordoned.log.dirs from the settings of this broker, then run this Job again");
+        } else {
+            // The controller learns of a lifted cordon only with the broker's next heartbeat.
+            Thread.sleep(PAUSE_MILLIS);
         }
     }
 
