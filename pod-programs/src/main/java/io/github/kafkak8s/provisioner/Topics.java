@@ -29,9 +29,6 @@ final class Topics {
     private static final String REPLICATION_FACTOR = "replication.factor";
     private static final String DELETED = "deleted";
 
-    /** An estimate of the brokers' default number of partitions, used only to size chunks. */
-    private static final int DEFAULT_PARTITIONS = 50;
-
     /** How long to retry. Brokers with ZooKeeper need minutes for hundreds of topics, and each request times out after one minute. */
     private static final long PATIENCE = TimeUnit.MINUTES.toNanos(5);
 
@@ -134,9 +131,10 @@ final class Topics {
         }
     }
 
+    /** A topic without a number of partitions fills a request, because the brokers' default can be any number. */
     private static int records(Description topic) {
         Integer partitions = topic.number(PARTITIONS);
-        return topic.lines().size() + (partitions == null ? DEFAULT_PARTITIONS : partitions);
+        return partitions == null ? Answers.RECORDS : topic.lines().size() + partitions;
     }
 
     private void enlarge(Map<String, Description> topics, Map<String, TopicDescription> found) {

@@ -120,12 +120,17 @@ final class Throttle {
     }
 
     private void alter(Map<ConfigResource, Collection<AlterConfigOp>> changes) {
-        admin.incrementalAlterConfigs(changes).values().forEach((resource, answer) -> {
-            try {
-                get(answer);
-            } catch (UnknownTopicOrPartitionException deleted) {
-                // Nothing is left to throttle.
-            }
-        });
+        for (List<ConfigResource> chunk : Answers.chunks(
+                changes.keySet(), resource -> changes.get(resource).size())) {
+            Map<ConfigResource, Collection<AlterConfigOp>> request = new HashMap<>();
+            chunk.forEach(resource -> request.put(resource, changes.get(resource)));
+            admin.incrementalAlterConfigs(request).values().forEach((resource, answer) -> {
+                try {
+                    get(answer);
+                } catch (UnknownTopicOrPartitionException deleted) {
+                    // Nothing is left to throttle.
+                }
+            });
+        }
     }
 }
