@@ -15,7 +15,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ScramMechanism;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.errors.SecurityDisabledException;
@@ -140,8 +142,13 @@ final class Applications {
             }
             changes.entrySet().removeIf(key -> key.getValue().equals(secret.get(key.getKey())));
             boolean isNew = password != null && !passwords.fits(application.get("user"), settings);
-            if (isNew) {
-                refuseStrangers(application.get("user"), "it differs from the password in Secret " + secret.title());
+            if (isNew && !passwords.fitsOnlySha256(application.get("user"), settings)) {
+                refuseStrangers(
+                        application.get("user"),
+                        passwords.mechanisms(application.get("user")).contains(ScramMechanism.SCRAM_SHA_512)
+                                ? "it differs from the password in Secret " + secret.title()
+                                : "only for SCRAM-SHA-256. Either the listener lacks scramSha256(), or Secret "
+                                        + secret.title() + " has another password");
             }
             if (changes.isEmpty() || report.verifies() || own.patch(secret, changes)) {
                 if (!changes.isEmpty()) {
@@ -168,9 +175,11 @@ final class Applications {
         if (passwords.has(user) && !managed.contains(user)) {
             throw new ProvisioningException("Kafka has a password for user " + user + " but " + difference
                     + ". A new password would cut off running clients. Put the current password into the Secret, or delete it from Kafka with "
-                    + AclCommand.TOOL.replace("%s", "configs")
-                    + " --alter --entity-type users --entity-name "
-                    + AclCommand.quote(user) + " --delete-config SCRAM-SHA-512");
+                    + passwords.mechanisms(user).stream()
+                            .map(mechanism -> AclCommand.TOOL.replace("%s", "configs")
+                                    + " --alter --entity-type users --entity-name " + AclCommand.quote(user)
+                                    + " --delete-config " + mechanism.mechanismName())
+                            .collect(Collectors.joining("; ")));
         }
     }
 

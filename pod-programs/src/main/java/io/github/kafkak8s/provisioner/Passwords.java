@@ -1,5 +1,8 @@
 package io.github.kafkak8s.provisioner;
 
+import static org.apache.kafka.clients.admin.ScramMechanism.SCRAM_SHA_256;
+import static org.apache.kafka.clients.admin.ScramMechanism.SCRAM_SHA_512;
+
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -14,11 +17,14 @@ import org.apache.kafka.clients.admin.UserScramCredentialAlteration;
 import org.apache.kafka.clients.admin.UserScramCredentialDeletion;
 import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
 import org.apache.kafka.common.errors.SaslAuthenticationException;
+import org.apache.kafka.common.errors.UnsupportedSaslMechanismException;
 
 /** The SCRAM credentials in Kafka. Kafka never returns a password, so only a login shows whether a password is correct. */
 final class Passwords {
     private static final int ITERATIONS = 8192;
     private static final String LOGIN_MILLIS = "20000";
+    /** SCRAM-SHA-512 changes last. Its login decides whether a password is set, so the next run completes an interrupted change. */
+    private static final List<ScramMechanism> MECHANISMS = List.of(SCRAM_SHA_256, SCRAM_SHA_512);
 
     private final Admin admin;
     private final Report report;
@@ -41,57 +47,81 @@ final class Passwords {
         return found.containsKey(user);
     }
 
-    /** Whether a user can log in with this configuration. */
+    private boolean has(String user, ScramMechanism mechanism) {
+        return found.getOrDefault(user, Set.of()).contains(mechanism);
+    }
+
+    /** The mechanisms for which a user has a password. */
+    List<ScramMechanism> mechanisms(String user) {
+        return MECHANISMS.stream().filter(mechanism -> has(user, mechanism)).toList();
+    }
+
+    /** Whether a user can log in with this configuration, which is for SCRAM-SHA-512. */
     boolean fits(String user, Map<String, String> client) {
-        if (!found.getOrDefault(user, Set.of()).contains(ScramMechanism.SCRAM_SHA_512)) {
-            return false;
-        }
+        return has(user, SCRAM_SHA_512) && logsIn(client);
+    }
+
+    /** Whether a user has only a SCRAM-SHA-256 password, and the configuration contains that password. */
+    boolean fitsOnlySha256(String user, Map<String, String> client) {
+        Map<String, String> settings = new HashMap<>(client);
+        settings.put("sasl.mechanism", SCRAM_SHA_256.mechanismName());
+        return mechanisms(user).equals(List.of(SCRAM_SHA_256)) && logsIn(settings);
+    }
+
+    private static boolean logsIn(Map<String, String> client) {
         Map<String, Object> settings = new HashMap<>(client);
         settings.put("default.api.timeout.ms", LOGIN_MILLIS);
         settings.put("request.timeout.ms", LOGIN_MILLIS);
         try (Admin login = Admin.create(settings)) {
             Answers.get(login.describeCluster().clusterId());
             return true;
-        } catch (SaslAuthenticationException e) {
+        } catch (SaslAuthenticationException | UnsupportedSaslMechanismException e) {
             return false;
         }
     }
 
+    /** Sets passwords for SCRAM-SHA-512, and replaces existing SCRAM-SHA-256 passwords, which would otherwise stay valid. */
     void set(Map<String, String> passwords) {
-        ScramCredentialInfo info = new ScramCredentialInfo(ScramMechanism.SCRAM_SHA_512, ITERATIONS);
-        List<UserScramCredentialAlteration> changes = new ArrayList<>();
-        for (var password : passwords.entrySet()) {
-            changes.add(new UserScramCredentialUpsertion(password.getKey(), info, password.getValue()));
-        }
-        alter(changes, "password set");
-    }
-
-    boolean remove(String user) {
-        List<UserScramCredentialAlteration> changes = new ArrayList<>();
-        for (ScramMechanism mechanism : found.getOrDefault(user, Set.of())) {
-            changes.add(new UserScramCredentialDeletion(user, mechanism));
-        }
-        return alter(changes, "password removed");
-    }
-
-    private boolean alter(List<UserScramCredentialAlteration> changes, String done) {
-        boolean all = true;
-        for (List<UserScramCredentialAlteration> chunk : Answers.chunks(changes, change -> 1)) {
-            var answers = report.verifies()
-                    ? null
-                    : admin.alterUserScramCredentials(chunk).values();
-            Set<String> users = new TreeSet<>();
-            for (UserScramCredentialAlteration change : chunk) {
-                users.add(change.user());
-            }
+        Set<String> users = new TreeSet<>(passwords.keySet());
+        for (ScramMechanism mechanism : MECHANISMS) {
+            ScramCredentialInfo info = new ScramCredentialInfo(mechanism, ITERATIONS);
+            List<UserScramCredentialAlteration> changes = new ArrayList<>();
             for (String user : users) {
-                if (answers == null || report.succeeded("user " + user, answers.get(user))) {
-                    report.change("user " + user + ": " + done);
-                } else {
-                    all = false;
+                if (mechanism == SCRAM_SHA_512 || has(user, mechanism)) {
+                    changes.add(new UserScramCredentialUpsertion(user, info, passwords.get(user)));
                 }
             }
+            users.removeAll(alter(changes));
         }
-        return all;
+        users.forEach(user -> report.change("user " + user + ": password set"));
+    }
+
+    /** Removes all passwords of a user, and returns whether none is left. */
+    boolean remove(String user) {
+        for (ScramMechanism mechanism : mechanisms(user)) {
+            if (!alter(List.of(new UserScramCredentialDeletion(user, mechanism)))
+                    .isEmpty()) {
+                return false;
+            }
+        }
+        if (has(user)) {
+            report.change("user " + user + ": password removed");
+        }
+        return true;
+    }
+
+    /** Returns the users whose change has failed. KRaft accepts only one change for each user in a request. */
+    private Set<String> alter(List<UserScramCredentialAlteration> changes) {
+        Set<String> failed = new TreeSet<>();
+        if (!report.verifies()) {
+            for (List<UserScramCredentialAlteration> chunk : Answers.chunks(changes, change -> 1)) {
+                admin.alterUserScramCredentials(chunk).values().forEach((user, answer) -> {
+                    if (!report.succeeded("user " + user, answer)) {
+                        failed.add(user);
+                    }
+                });
+            }
+        }
+        return failed;
     }
 }

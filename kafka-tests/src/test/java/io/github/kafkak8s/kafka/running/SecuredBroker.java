@@ -33,10 +33,12 @@ final class SecuredBroker implements AutoCloseable {
                         + ",CERTIFIED://" + certified());
         settings.put(
                 "listener.security.protocol.map", "CONTROLLER:PLAINTEXT,ADMIN:PLAINTEXT,CLIENT:SASL_SSL,CERTIFIED:SSL");
-        settings.put("sasl.enabled.mechanisms", "SCRAM-SHA-512");
-        settings.put(
-                "listener.name.client.scram-sha-512.sasl.jaas.config",
-                "org.apache.kafka.common.security.scram.ScramLoginModule required;");
+        settings.put("sasl.enabled.mechanisms", "SCRAM-SHA-256,SCRAM-SHA-512");
+        for (String bits : new String[] {"256", "512"}) {
+            settings.put(
+                    "listener.name.client.scram-sha-" + bits + ".sasl.jaas.config",
+                    "org.apache.kafka.common.security.scram.ScramLoginModule required;");
+        }
         for (String use : new String[] {"ssl.keystore.", "ssl.truststore."}) {
             settings.put(use + "location", store.toString());
             settings.put(use + "type", "PKCS12");
@@ -46,10 +48,11 @@ final class SecuredBroker implements AutoCloseable {
         settings.put("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer");
         settings.put("super.users", "User:ANONYMOUS");
         settings.put("group.initial.rebalance.delay.ms", "0");
-        for (String topic : new String[] {"offsets.topic", "transaction.state.log"}) {
+        for (String topic : new String[] {"offsets.topic", "share.coordinator.state.topic", "transaction.state.log"}) {
             settings.put(topic + ".num.partitions", "1");
             settings.put(topic + ".replication.factor", "1");
         }
+        settings.put("share.coordinator.state.topic.min.isr", "1");
         settings.put("transaction.state.log.min.isr", "1");
         Path config = folder.resolve("server.properties");
         Files.write(

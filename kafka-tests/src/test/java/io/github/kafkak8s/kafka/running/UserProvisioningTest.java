@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import org.apache.kafka.clients.admin.ScramMechanism;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -242,6 +243,65 @@ class UserProvisioningTest {
                 user clerk: may describe topic salaries
                 done: 0 topics and 1 application are as described, 3 changes
                 exit code 0""");
+    }
+
+    @Test
+    void aSecondMechanismFollowsANewPasswordAndGoesWithItsUser() throws IOException, InterruptedException {
+        secrets.put("billing-kafka", "password", "leaked");
+        billing("consumes=orders").run("apply");
+        admin.setPassword("billing", "leaked", ScramMechanism.SCRAM_SHA_256);
+        admin.waitForBroker();
+        KafkaUser before = withSha256();
+        assertThat(before.logsIn()).isEqualTo("done");
+
+        secrets.put("billing-kafka", "password", "rotated");
+        assertThat(described.run("apply"))
+                .containsOnlyOnce("user billing: password set")
+                .endsWith("exit code 0");
+        assertThat(before.logsIn()).isEqualTo("SaslAuthenticationException");
+        assertThat(withSha256().logsIn()).isEqualTo("done");
+
+        assertThat(described.withoutApplication("billing").run("apply")).isEqualTo("""
+                user billing: password removed
+                user billing: may no longer read topic orders
+                user billing: removed
+                done: 0 topics and 0 applications are as described, 3 changes
+                exit code 0""");
+        assertThat(admin.users()).doesNotContain("billing");
+    }
+
+    @Test
+    void aUserWithOnlySha256IsTakenOverWithItsPassword() throws IOException, InterruptedException {
+        admin.setPassword("veteran", "secret", ScramMechanism.SCRAM_SHA_256);
+        admin.waitForBroker();
+        secrets.put("billing-kafka", "password", "typo");
+        assertThat(billing("user=veteran").run("apply"))
+                .contains("for user veteran but only for SCRAM-SHA-256.")
+                .endsWith("--entity-name veteran --delete-config SCRAM-SHA-256\nexit code 1");
+
+        secrets.put("billing-kafka", "password", "secret");
+
+        assertThat(described.run("apply"))
+                .contains("user veteran: password set")
+                .endsWith("exit code 0");
+        assertThat(described.run("apply")).isEqualTo(NOTHING_TO_DO);
+        assertThat(withSha256().logsIn()).isEqualTo("done");
+    }
+
+    @Test
+    void eachMechanismOfAnotherUserGetsItsOwnCommand() throws IOException, InterruptedException {
+        admin.setPassword("both", "secret");
+        admin.setPassword("both", "secret", ScramMechanism.SCRAM_SHA_256);
+        admin.waitForBroker();
+
+        assertThat(billing("user=both").run("apply")).endsWith("""
+                 kafka-configs.sh --alter --entity-type users --entity-name both --delete-config SCRAM-SHA-256; \
+                kafka-configs.sh --alter --entity-type users --entity-name both --delete-config SCRAM-SHA-512
+                exit code 1""");
+    }
+
+    private static KafkaUser withSha256() throws IOException {
+        return new KafkaUser(secrets.read("billing-kafka").get("client.properties") + "\nsasl.mechanism=SCRAM-SHA-256");
     }
 
     @Test
