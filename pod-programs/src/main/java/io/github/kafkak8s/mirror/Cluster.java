@@ -115,6 +115,30 @@ final class Cluster implements AutoCloseable {
         return groups;
     }
 
+    /**
+     * The protocol of each group, such as {@code consumer}, {@code share} or {@code streams}. Empty with the libraries of Kafka 3.9, which
+     * list only consumer groups.
+     */
+    SortedMap<String, String> protocols() {
+        SortedMap<String, String> protocols = new TreeMap<>();
+        try {
+            KafkaFuture<?> all =
+                    (KafkaFuture<?>) call(Admin.class.getMethod("listGroups").invoke(admin), "all");
+            for (Object group : (Collection<?>) answer(all)) {
+                protocols.put((String) call(group, "groupId"), (String) call(group, "protocol"));
+            }
+        } catch (NoSuchMethodException older) {
+            // That image is for old clusters, which have no other kinds of groups.
+        } catch (ReflectiveOperationException e) {
+            throw problem(e);
+        }
+        return protocols;
+    }
+
+    private static Object call(Object object, String method) throws ReflectiveOperationException {
+        return object.getClass().getMethod(method).invoke(object);
+    }
+
     boolean hasMembers(String group) {
         return !answer(admin.describeConsumerGroups(List.of(group)).all())
                 .get(group)

@@ -110,6 +110,7 @@ public final class Comparison {
             Set<TopicPartition> complete = records.compare(source, report);
             topics.expired(records.copies(), complete, report);
             int groups = new GroupComparison(source, target, records, complete, report).compare(file);
+            UncopiedGroups.report(source, target, records.old().keySet(), file, report);
             Thread.sleep(pause.toMillis());
             source.ends(partitions).forEach((partition, end) -> {
                 if (end != records.old().get(partition).end()) {
