@@ -115,7 +115,8 @@ class OperationsIT {
     @Order(6)
     @DisplayName("5 to 3 controllers")
     void fewerControllers(Records records) {
-        cluster.step(records, controllers(3), "voters:operations-controller:3");
+        cluster.step(
+                records, controllers(3), "voters:operations-controller:3", "fewer-controllers:operations-controller:3");
 
         assertThat(voters()).hasSize(3);
     }

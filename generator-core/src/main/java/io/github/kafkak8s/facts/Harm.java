@@ -16,6 +16,8 @@ public enum Harm {
     ENCRYPTION,
     /** Brokers leave with the replicas that they hold. */
     FEWER_BROKERS,
+    /** Controllers leave before Kafka can unregister them, so that no later Kafka can be finalized. */
+    FEWER_CONTROLLERS,
     /** The new pods do not see what the old ones wrote. */
     STORAGE,
     /** Brokers look elsewhere for what they moved to remote storage. */

@@ -167,7 +167,15 @@ class GuardCatalogueTest {
     private static List<Change> furtherChanges() {
         Brokers claims = Brokers.of(2).storage(Storage.claim(SIZE));
         Brokers directories = claims.storage(Storage.hostPath(SIZE, "/a", "/b"));
+        KafkaCluster newest = KafkaCluster.named("shop");
         return List.of(
+                new Change(
+                        "fewer controllers that Kafka can unregister",
+                        newest.coordination(KRaft.dedicated(5).dynamicQuorum()),
+                        newest.coordination(KRaft.dedicated(3).dynamicQuorum()),
+                        List.of(),
+                        Fate.KEPT,
+                        ""),
                 disks("claims → directories", claims, directories),
                 disks("directories → claims", directories, claims),
                 disks("another directory", directories, claims.storage(Storage.hostPath(SIZE, "/a", "/c"))),

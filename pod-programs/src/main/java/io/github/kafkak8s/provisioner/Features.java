@@ -56,7 +56,7 @@ final class Features {
                     throw new ProvisioningException(
                             "Kafka " + described.get("version") + " cannot be finalized: " + reason
                                     + ". Upgrade all brokers and controllers, and unregister removed brokers with"
-                                    + " kafka-cluster.sh. Then run this Job again");
+                                    + " kafka-cluster.sh. If a removed controller is too old, see docs/scaling.md. Then run this Job again");
                 }
                 if (!reason.equals(last)) {
                     report.say("waiting: " + reason);

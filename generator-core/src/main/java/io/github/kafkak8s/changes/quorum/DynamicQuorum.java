@@ -17,6 +17,8 @@ import java.util.Map;
  */
 final class DynamicQuorum {
     private static final String FEATURE = "kraft.version";
+    /** The first Kafka that can unregister a controller. */
+    private static final String UNREGISTERING = "4.4";
 
     private DynamicQuorum() {}
 
@@ -32,7 +34,7 @@ final class DynamicQuorum {
     }
 
     static void check(RunningCluster before, RunningCluster after, Quorum old, Quorum now, Findings findings) {
-        before.brokers().ifPresent(brokers -> check(before, brokers, old, now, findings));
+        before.brokers().ifPresent(brokers -> check(before, after, brokers, old, now, findings));
         before.common(after).forEach((was, is) -> {
             if (was.name().equals(old.owner())
                     && is.pods() < was.pods()
@@ -51,7 +53,13 @@ final class DynamicQuorum {
         });
     }
 
-    private static void check(RunningCluster before, RunningSet brokers, Quorum old, Quorum now, Findings findings) {
+    private static void check(
+            RunningCluster before,
+            RunningCluster after,
+            RunningSet brokers,
+            Quorum old,
+            Quorum now,
+            Findings findings) {
         String server = KafkaCommand.server(brokers);
         if (!old.isDynamic() && now.isDynamic()) {
             findings.afterwards(
@@ -67,11 +75,17 @@ final class DynamicQuorum {
                             + " disk can no longer join it. Keep dynamicQuorum().");
         }
         if (old.isDynamic() && !old.members().equals(now.members())) {
-            resize(before, brokers, old, now, findings);
+            resize(before, after, brokers, old, now, findings);
         }
     }
 
-    private static void resize(RunningCluster before, RunningSet brokers, Quorum old, Quorum now, Findings findings) {
+    private static void resize(
+            RunningCluster before,
+            RunningCluster after,
+            RunningSet brokers,
+            Quorum old,
+            Quorum now,
+            Findings findings) {
         if (canChange(old, now)) {
             // Nothing rendered says whether somebody has run the command above.
             findings.refuse(new Refusal(
@@ -89,8 +103,48 @@ final class DynamicQuorum {
         }
         before.sets().values().stream()
                 .filter(set -> set.name().equals(old.owner()) && now.members().size() < set.pods())
-                .forEach(
-                        controllers -> leave(brokers, controllers, now.members().size(), findings));
+                .forEach(controllers -> {
+                    int staying = now.members().size();
+                    leave(brokers, controllers, staying, findings);
+                    // The removed controllers never run the Kafka of the new description.
+                    if (!before.versionLabel().isEmpty()
+                            && FeatureChange.isOlder(before.versionLabel(), UNREGISTERING)) {
+                        findings.refuse(stayRegistered(before, controllers, staying));
+                    } else if (!FeatureChange.isOlder(after.versionLabel(), UNREGISTERING)) {
+                        unregister(before, brokers, controllers, staying, findings);
+                    }
+                });
+    }
+
+    /** Kafka checks each feature upgrade against all registered controllers, and unregisters none before such an upgrade. */
+    private static Refusal stayRegistered(RunningCluster before, RunningSet controllers, int staying) {
+        return new Refusal(
+                Harm.FEWER_CONTROLLERS,
+                controllers.name(),
+                "coordination.size",
+                Integer.toString(controllers.pods()),
+                Integer.toString(staying),
+                "Kafka " + before.versionLabel()
+                        + " cannot unregister the removed controllers, so you could not finalize any later Kafka.",
+                "Upgrade to Kafka " + UNREGISTERING + " or newer first, and remove the controllers in a later change.");
+    }
+
+    /** This step follows the rolling update, because it may have to wait until the user has finalized Kafka. */
+    private static void unregister(
+            RunningCluster before, RunningSet brokers, RunningSet controllers, int fromOrdinal, Findings findings) {
+        findings.afterwards(
+                Effect.DYNAMIC,
+                controllers.name() + ": unregister the removed controllers, or you cannot finalize a later Kafka."
+                        + (FeatureChange.isOlder(before.finalizedVersion(), UNREGISTERING)
+                                ? " If the cluster does not support that yet, finalize Kafka " + UNREGISTERING
+                                        + ", and repeat this step."
+                                : ""),
+                controllers.nodeIds(fromOrdinal, controllers.pods()).stream()
+                        .map(id -> KafkaCommand.of(
+                                brokers,
+                                "kafka-cluster",
+                                "unregister-controller " + KafkaCommand.server(brokers) + " --id " + id))
+                        .toArray(String[]::new));
     }
 
     /** Until their votes are gone, those that left count for the majority: another one that restarts could miss. */

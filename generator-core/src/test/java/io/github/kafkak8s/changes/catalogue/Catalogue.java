@@ -234,6 +234,9 @@ public final class Catalogue {
                 Change.of("3 → 5 dedicated controllers", DEDICATED, COMBINED.coordination(KRaft.dedicated(5)))
                         .advice(
                                 "Apply [`dynamicQuorum()`](scaling.md#change-the-number-of-controllers), and run the plan's `kafka-features.sh` command. Then accept the change."),
+                Change.of("5 → 3 controllers before Kafka 4.4", dynamic(5), dynamic(3))
+                        .advice(
+                                "Upgrade to Kafka 4.4 first, or you [cannot finalize a later Kafka](scaling.md#remove-controllers)."),
                 Change.of("1 → 3 dedicated controllers", COMBINED.coordination(KRaft.dedicated(1)), DEDICATED)
                         .fate(Fate.LOST)
                         .advice(COPY),
@@ -242,6 +245,10 @@ public final class Catalogue {
                 Change.of("ZooKeeper → KRaft", ZOOKEEPER, ZOOKEEPER.coordination(KRaft.dedicated(3)))
                         .fate(Fate.STOPPED)
                         .advice("Use [`KRaft.migration(…)`](migration.md)."));
+    }
+
+    private static KafkaCluster dynamic(int controllers) {
+        return COMBINED.coordination(KRaft.dedicated(controllers).dynamicQuorum());
     }
 
     private static List<Change> security() {

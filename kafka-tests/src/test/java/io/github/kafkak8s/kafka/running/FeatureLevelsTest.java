@@ -85,7 +85,8 @@ class FeatureLevelsTest {
             assertThat(described.patience(0).run("apply"))
                     .contains("problem: Kafka 9.9.0 cannot be finalized: ", "only supports versions")
                     .endsWith(". Upgrade all brokers and controllers, and unregister removed brokers with"
-                            + " kafka-cluster.sh. Then run this Job again\nexit code 1");
+                            + " kafka-cluster.sh. If a removed controller is too old, see docs/scaling.md."
+                            + " Then run this Job again\nexit code 1");
         }
     }
 }

@@ -173,6 +173,9 @@ after by name, each with the files of its pods, their static volumes, NetworkPol
 {{- $refused = append $refused (printf "%s: Kubernetes does not update the directory of a volume. Keep the directory, or change one volume per upgrade. Before each upgrade, delete the volume and its claim, so that the pod starts with an empty volume: \"kubectl delete pv %s --wait=false && kubectl delete pvc %s -n %s --wait=false && kubectl delete pod %s%s -n %s\"" $name $volume.metadata.name $claim $release.Namespace $name (regexFind "-[0-9]+$" $claim) $release.Namespace) }}
 {{- end }}
 [% endif %]
+{{- if and $old.dynamic (eq $quorum.kind $next.kind) (lt (int $new.replicas) (int $old.replicas)) (semverCompare "<4.4.0" (print (or $old.version "4.4") ".0")) }}
+{{- $harms = append $harms (list "fewer-controllers" $name (printf "Kafka %s cannot unregister the removed controllers, so you could not finalize any later Kafka. Upgrade to Kafka 4.4 or newer first, and remove the controllers in a later upgrade" $old.version) (printf ":%d" (int $new.replicas))) }}
+{{- end }}
 {{- if and $old.version $new.version (semverCompare (printf "<%s.0" $old.version) (print $new.version ".0")) }}
 {{- $harms = append $harms (list "older-kafka" $release.Name (printf "would downgrade from Kafka %s to %s. An older Kafka does not start if the metadata version is newer than it supports" $old.version $new.version)) }}
 {{- end }}
@@ -447,6 +450,7 @@ themselves. Argument: StatefulSets by name, each with the files of its pods.
   "broker" $isBroker
   "controller" (contains "controller" $roles)
   "voters" (get $settings "controller.quorum.voters")
+  "dynamic" (and (eq $roles "controller") (hasKey $settings "controller.quorum.auto.join.enable"))
   "early" (and (contains "controller" $roles) (hasKey $settings "zookeeper.connect"))
   "version" (get (.set.metadata.labels | default dict) "app.kubernetes.io/version" | regexFind "^[0-9]+[.][0-9]+")
   "data" $data
