@@ -114,6 +114,7 @@ class UpgradeLookupTest {
             users: [{name: a, owns: [a]}] | This upgrade deletes these users, so their clients can no longer log in: b
             users: [] | Warning: these users can still log in, because no Job runs without topics and users: a, b
             replicaCount: 5 | This upgrade adds brokers. As soon as they hold replicas, do not undo it with helm rollback
+            replicaCount: 5 | that broker gets no partitions until you set rebalancing, or delete its setting cordoned.log.dirs
             """)
     @Tag("thorough")
     void theNotesSayWhatTheUpgradeDoesToUsersAndBrokers(String values, String note) throws IOException {
