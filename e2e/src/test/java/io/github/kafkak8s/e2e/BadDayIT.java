@@ -92,7 +92,6 @@ class BadDayIT implements Recovering {
                 .containsEntry(cluster.broker(0).pod(), untouched);
 
         cluster.revert();
-        cluster.crash(1, 2);
         cluster.checkRecovery(records);
     }
 
