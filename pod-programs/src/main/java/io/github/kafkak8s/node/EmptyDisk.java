@@ -1,5 +1,6 @@
 package io.github.kafkak8s.node;
 
+import org.apache.kafka.clients.admin.QuorumInfo;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
@@ -115,7 +116,7 @@ final class EmptyDisk {
                         pods(absent) + ", which may have metadata that no other controller has", IF_LOST);
     }
 
-    /** The high watermark shows that a majority has copied the leader's log. Only then can an empty voter do no harm. */
+    /** Whether a majority without this voter has the leader's committed log. Only then can an empty voter do no harm. */
     private boolean hasLeader(Peers.Round round) throws InterruptedException {
         List<String> running = running(round, node.isBroker() ? brokers.stream() : voters.others(own));
         // The request would wait for its timeout without a leader, and a leader needs the vote of another node.
@@ -125,7 +126,11 @@ final class EmptyDisk {
             return false;
         }
         try (Replication kafka = new Replication(login.admin(node.isBroker(), running))) {
-            return kafka.quorum().highWatermark() > 0;
+            QuorumInfo quorum = kafka.quorum();
+            long complete = quorum.voters().stream()
+                    .filter(voter -> voter.replicaId() != own.id() && voter.logEndOffset() >= quorum.highWatermark())
+                    .count();
+            return quorum.highWatermark() > 0 && complete > quorum.voters().size() / 2;
         } catch (ExecutionException | KafkaException noLeader) {
             return false;
         }
