@@ -84,7 +84,7 @@ class ChangesPageTest {
 
                 Find your change in the first column. The column *Result* shows what happens if you make only that change.
                 "Refused" means that `generate` stops. To "accept" a refused change, [list it in `acceptedChanges`](plan.md#accept-a-refused-change). Bold text shows
-                the damage if you force the change into Kubernetes.
+                the damage if you force the change into Kubernetes, and past the [pods' own checks](recovery.md).
 
                 The tests for this page stopped all pods, made the change, and started the pods again. A rolling update mixes old and new pods,
                 and can do more harm.

@@ -224,7 +224,9 @@ class UpgradeGuardTest {
 
     @Test
     void otherVoters() throws IOException {
-        String effect = ". During the restart, two leaders could be elected, and topics could be lost";
+        String effect =
+                ". During the restart, two leaders could be elected, and topics could be lost. KRaft pods refuse other ids too,"
+                        + " unless their environment variable ACCEPTED_VOTERS lists them";
         ZooKeeper.Ensemble five = ZooKeeper.ensemble(5).storage(CLAIM.storageClass("ssd"));
 
         assertThat(from(

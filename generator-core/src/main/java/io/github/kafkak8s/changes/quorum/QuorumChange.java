@@ -94,7 +94,10 @@ public final class QuorumChange {
                     "Keep the addresses. " + FullStop.ADVICE);
         }
         String majorities = "During a rolling update, the pods would disagree about who is in the quorum."
-                + " Two leaders could be elected, and topics and settings could be lost.";
+                + " Two leaders could be elected, and topics and settings could be lost."
+                + (old.kind() == Quorum.Kind.COMBINED || old.kind() == Quorum.Kind.DEDICATED
+                        ? " The pods refuse other ids too, unless their environment variable ACCEPTED_VOTERS lists them."
+                        : "");
         if (size == now.members().size()) {
             return new Refusal(
                     Harm.VOTERS,

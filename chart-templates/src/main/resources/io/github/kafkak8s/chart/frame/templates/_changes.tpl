@@ -352,7 +352,7 @@ files of its pods.
 {{- if eq (toJson $from) (toJson $to) }}
 {{- list "voters" $old.set (printf "the addresses of the quorum members would change, for example from %s to %s. During the restart, members with old and new addresses could not find each other%s" (get $old.members (first $from)) (get $new.members (first $to)) $instead) | toJson }}
 {{- else }}
-{{- list "voters" $old.set (printf "the quorum members would change from ids %s to ids %s. During the restart, two leaders could be elected, and topics could be lost%s" (join ", " $from) (join ", " $to) $instead) (ternary "" (len $to | printf ":%d") (eq (len $from) (len $to))) | toJson }}
+{{- list "voters" $old.set (printf "the quorum members would change from ids %s to ids %s. During the restart, two leaders could be elected, and topics could be lost. KRaft pods refuse other ids too, unless their environment variable ACCEPTED_VOTERS lists them%s" (join ", " $from) (join ", " $to) $instead) (ternary "" (len $to | printf ":%d") (eq (len $from) (len $to))) | toJson }}
 {{- end }}
 {{- end }}
 
