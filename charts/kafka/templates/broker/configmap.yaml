@@ -11,6 +11,8 @@ metadata:
   {{- end }}
   labels:
     {{- include "kafka-k8s.kafka.broker.labels" . | nindent 4 }}
+binaryData:
+  node.jar: {{ .Files.Get "files/node.jar.base64" | required "files/node.jar.base64 is missing. Copy the whole folder of the chart, and let no .helmignore leave this file out" }}
 data:
   {{- if .Values.tls.enabled }}
   admin.properties: |
@@ -21,7 +23,9 @@ data:
   facts.properties: |
     {{- include "kafka-k8s.kafka.broker.facts.properties" . | nindent 4 }}
   functions.sh: |
-    {{- include "kafka-k8s.kafka.files.functions.sh" . | nindent 4 }}
+    {{- include "kafka-k8s.kafka.broker.functions.sh" . | nindent 4 }}
+  guard.sh: |
+    {{- include "kafka-k8s.kafka.broker.guard.sh" . | nindent 4 }}
   {{- if .Values.metrics.enabled }}
   jmx-exporter.yaml: |
     {{- include "kafka-k8s.kafka.broker.jmx-exporter.yaml" . | nindent 4 }}

@@ -28,15 +28,15 @@ spec:
     metadata:
       annotations:
         {{- if .Values.tls.enabled }}
-        checksum/admin.properties: {{ include "kafka-k8s.kafka.files.admin.properties" . | replace "\r" "" | sha256sum | quote }}
-        checksum/certificates.sh: {{ include "kafka-k8s.kafka.controller.certificates.sh" . | replace "\r" "" | sha256sum | quote }}
+        checksum/admin.properties: {{ regexReplaceAll `(?m)^# The next line restarts no pod.*\n.*\n` (include "kafka-k8s.kafka.files.admin.properties" . | replace "\r" "") "" | sha256sum | quote }}
+        checksum/certificates.sh: {{ regexReplaceAll `(?m)^# The next line restarts no pod.*\n.*\n` (include "kafka-k8s.kafka.controller.certificates.sh" . | replace "\r" "") "" | sha256sum | quote }}
         {{- end }}
         {{- if .Values.metrics.enabled }}
-        checksum/jmx-exporter.yaml: {{ include "kafka-k8s.kafka.controller.jmx-exporter.yaml" . | replace "\r" "" | sha256sum | quote }}
+        checksum/jmx-exporter.yaml: {{ regexReplaceAll `(?m)^# The next line restarts no pod.*\n.*\n` (include "kafka-k8s.kafka.controller.jmx-exporter.yaml" . | replace "\r" "") "" | sha256sum | quote }}
         {{- end }}
-        checksum/log4j2.yaml: {{ include "kafka-k8s.kafka.files.log4j2.yaml" . | replace "\r" "" | sha256sum | quote }}
-        checksum/server.properties: {{ include "kafka-k8s.kafka.controller.server.properties" . | replace "\r" "" | sha256sum | quote }}
-        checksum/start.sh: {{ include "kafka-k8s.kafka.controller.start.sh" . | replace "\r" "" | sha256sum | quote }}
+        checksum/log4j2.yaml: {{ regexReplaceAll `(?m)^# The next line restarts no pod.*\n.*\n` (include "kafka-k8s.kafka.files.log4j2.yaml" . | replace "\r" "") "" | sha256sum | quote }}
+        checksum/server.properties: {{ regexReplaceAll `(?m)^# The next line restarts no pod.*\n.*\n` (include "kafka-k8s.kafka.controller.server.properties" . | replace "\r" "") "" | sha256sum | quote }}
+        checksum/start.sh: {{ regexReplaceAll `(?m)^# The next line restarts no pod.*\n.*\n` (include "kafka-k8s.kafka.controller.start.sh" . | replace "\r" "") "" | sha256sum | quote }}
         {{- /* Service mesh */}}
         {{- if eq .Values.serviceMesh "linkerd" }}
         config.alpha.linkerd.io/proxy-enable-native-sidecar: "true"

@@ -46,8 +46,8 @@ spec:
         sleep 10
       done
       {{- if .Values.tls.enabled }}
-      echo "hello from helm test" | ./kafka-console-producer.sh --bootstrap-server "$BOOTSTRAP" --command-config /etc/kafka-k8s/admin.properties --topic "$topic"
-      ./kafka-console-consumer.sh --bootstrap-server "$BOOTSTRAP" --command-config /etc/kafka-k8s/admin.properties --topic "$topic" --from-beginning --max-messages 1 \
+      echo "hello from helm test" | ./kafka-console-producer.sh --bootstrap-server "$BOOTSTRAP" --producer.config /etc/kafka-k8s/admin.properties --topic "$topic"
+      ./kafka-console-consumer.sh --bootstrap-server "$BOOTSTRAP" --consumer.config /etc/kafka-k8s/admin.properties --topic "$topic" --from-beginning --max-messages 1 \
       {{- else }}
       echo "hello from helm test" | ./kafka-console-producer.sh --bootstrap-server "$BOOTSTRAP" --topic "$topic"
       ./kafka-console-consumer.sh --bootstrap-server "$BOOTSTRAP" --topic "$topic" --from-beginning --max-messages 1 \

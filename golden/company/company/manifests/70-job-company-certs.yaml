@@ -1,7 +1,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: company-certs-263023c4
+  name: company-certs-95eb9b00
   namespace: kafka
   annotations:
     argocd.argoproj.io/hook: Sync

@@ -1,7 +1,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: company-topics-f5ce41cb
+  name: company-topics-abdef14e
   namespace: kafka
   annotations:
     argocd.argoproj.io/hook: Sync

@@ -1,7 +1,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: kafka-topics-5da0c65e
+  name: kafka-topics-ebc3ce66
   namespace: kafka
   annotations:
     argocd.argoproj.io/hook: Sync

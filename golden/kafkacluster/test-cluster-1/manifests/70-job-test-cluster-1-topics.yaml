@@ -1,7 +1,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: test-cluster-1-topics-23fa2d8c
+  name: test-cluster-1-topics-ac37cd20
   namespace: default
   annotations:
     argocd.argoproj.io/hook: Sync

@@ -1,7 +1,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: observed-topics-6dcdcc4a
+  name: observed-topics-633488b5
   namespace: kafka
   annotations:
     argocd.argoproj.io/hook: Sync

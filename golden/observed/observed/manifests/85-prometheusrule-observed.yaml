@@ -156,3 +156,25 @@ spec:
         kafka_cluster: observed
         namespace: kafka
         severity: critical
+    - alert: KafkaKeepsOldCertificate
+      annotations:
+        description: "Search the pod's log for certificates.sh, and restart the pod before the old certificate expires."
+        summary: "Kafka in {{ $labels.pod }} has not restarted since the certificate was renewed, so it still uses the old certificate."
+      expr: |
+        jvm_start_time_seconds{namespace="kafka",pod=~"observed-controller-[0-9]+|observed-broker-[0-9]+"} < scalar(max(certmanager_certificate_not_before_timestamp_seconds{namespace="kafka",name="observed-tls"} or certmanager_certificate_not_before_timestamp_seconds{exported_namespace="kafka",name="observed-tls"}) < time() - 691200)
+      for: "1h"
+      labels:
+        kafka_cluster: observed
+        namespace: kafka
+        severity: warning
+    - alert: KafkaServedCertificateExpires
+      annotations:
+        description: "Check that the Secret has a renewed certificate. Search the pod's log for certificates.sh, and restart the pod before the old certificate expires."
+        summary: "The certificate that {{ $labels.instance }} serves expires in {{ $value | humanizeDuration }}."
+      expr: |
+        probe_ssl_earliest_cert_expiry{namespace="kafka",job="observed-certificates"} - time() < 1209600
+      for: "1h"
+      labels:
+        kafka_cluster: observed
+        namespace: kafka
+        severity: critical

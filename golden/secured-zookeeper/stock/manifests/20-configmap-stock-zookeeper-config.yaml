@@ -39,31 +39,33 @@ data:
     uses=servers with TLS
   functions.sh: |
     #!/bin/sh
-    # What ready.sh and stop.sh have in common.
+    # The functions that the other scripts share.
     host="$POD_NAME.stock-zookeeper-headless.kafka.svc.cluster.local"
     up() { cut -d. -f1 /proc/uptime; }
 
-    # answers HOST: whether the server there says anything, or closes the connection. One that hangs accepts connections, too.
+    # answers HOST: whether the server there sends a byte. A server that hangs accepts connections, too.
+    # This pod's server may also close the connection. For another host, a mesh's proxy does that when the server is down.
     answers() {
-      timeout 6 bash -c 'trap "" PIPE; exec 3<>"/dev/tcp/$1/2281" && { printf "\26\3\1\0\144\1\0\0\140\3\3%032d\0\0\12\23\1\300\57\300\53\300\60\300\54\1\0\0\55\0\53\0\5\4\3\4\3\3\0\63\0\2\0\0\0\12\0\10\0\6\0\27\0\30\0\31\0\15\0\16\0\14\4\3\5\3\6\3\10\4\4\1\10\7" 0 >&3; read -r -t 5 -u 3 -d "" _; [ $? -le 128 ]; }' - "$1" 2>/dev/null
+      timeout 6 bash -c 'trap "" PIPE; exec 3<>"/dev/tcp/$1/2281" && { printf "\26\3\1\0\144\1\0\0\140\3\3%032d\0\0\12\23\1\300\57\300\53\300\60\300\54\1\0\0\55\0\53\0\5\4\3\4\3\3\0\63\0\2\0\0\0\12\0\10\0\6\0\27\0\30\0\31\0\15\0\16\0\14\4\3\5\3\6\3\10\4\4\1\10\7" 0 >&3; read -r -t 5 -n 1 -u 3 -d "" _ || { [ $? -le 128 ] && [ "$1" = localhost ]; }; }' - "$1" 2>/dev/null
     }
 
     hosts() { i=0; while [ $i -lt "$2" ]; do echo "$1-$i$3"; i=$((i + 1)); done; }
+    peers() { hosts stock-zookeeper 3 .stock-zookeeper-headless.kafka.svc.cluster.local; }
     # others NUMBER: whether so many of the other servers answer.
     others() {
       missing=$1
-      for other in $(hosts stock-zookeeper 3 .stock-zookeeper-headless.kafka.svc.cluster.local); do
+      for other in $(peers); do
         [ "$other" = "$host" ] || ! answers "$other" || missing=$((missing - 1))
         [ $missing -gt 0 ] || return 0
       done
       return 1
     }
 
-    # A server that hangs hears no other signal. start.sh is process 1, and ends with it.
+    # A server that hangs hears no other signal. start.sh is its parent, and ends with it.
     kill_server() {
       for stat in /proc/[0-9]*/stat; do
         { read -r pid name _ parent _ <"$stat"; } 2>/dev/null
-        [ "$name $parent" != "(java) 1" ] || kill -9 "$pid"
+        if [ "$name" = "(java)" ] && tr '\0' '\n' 2>/dev/null <"/proc/$parent/cmdline" | grep -q '/start[.]sh$'; then kill -9 "$pid"; fi
       done
     }
   start.sh: |

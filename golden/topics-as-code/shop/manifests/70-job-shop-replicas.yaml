@@ -1,7 +1,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: shop-replicas-1da4ec4d
+  name: shop-replicas-4abbb89a
   namespace: shop
   labels:
     app.kubernetes.io/component: topics

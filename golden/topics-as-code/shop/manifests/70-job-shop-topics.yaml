@@ -1,7 +1,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: shop-topics-f378a762
+  name: shop-topics-3aba8516
   namespace: shop
   annotations:
     argocd.argoproj.io/hook: Sync

@@ -26,7 +26,7 @@ spec:
     metadata:
       annotations:
         checksum/jmx-exporter.yaml: "3b225fc55829d2f02593d0b106f85bc3864a8a3ed43b63916eb9d83a3722bb48"
-        checksum/kafka-pixy.yaml: "1c7dc95003f6ddfd64f7d6e208e459d927b796a3667d9c06304c9e14dea4a69e"
+        checksum/kafka-pixy.yaml: "868b409e46e73fc2c19992421bd5656b69eae42b38f3d9b3c6eb8094257c167e"
         checksum/log4j.properties: c9be7391bf9cc4b9fe3dce831b1af6028320e7540d44961d90725935a7e8514c
         checksum/server.properties: "7c19d16cecd9daf797c0823def62ad7570df442b711e352b07cb8ccdb47ecf4d"
         checksum/start.sh: "14ec5fad7fc072c0a13166a8e61b74b6fb4b7f61d84fad0bbf953185ac564a37"
@@ -137,7 +137,7 @@ spec:
           mountPath: /var/lib/kafka/data
           readOnly: true
       - name: kafka-pixy
-        image: docker.io/mailgun/kafka-pixy:0.18.0
+        image: docker.io/mailgun/kafka-pixy:0.17.0
         args:
         - "--config"
         - /etc/kafka-k8s/kafka-pixy.yaml

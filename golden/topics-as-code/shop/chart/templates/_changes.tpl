@@ -92,6 +92,9 @@ after by name, each with the files of its pods, their static volumes, NetworkPol
 {{- $harms = append $harms (list "storage" $name (printf "the metadata log would move from %s to %s. Controllers would start with an empty log. After a majority has restarted, Kafka would no longer find your topics" $old.metadata $new.metadata)) }}
 {{- end }}
 {{- end }}
+{{- if and $old.dynamic (eq $quorum.kind $next.kind) (lt (int $new.replicas) (int $old.replicas)) (semverCompare "<4.4.0" (print (or $old.version "4.4") ".0")) }}
+{{- $harms = append $harms (list "fewer-controllers" $name (printf "Kafka %s cannot unregister the removed controllers, so you could not finalize any later Kafka. Upgrade to Kafka 4.4 or newer first, and remove the controllers in a later upgrade" $old.version) (printf ":%d" (int $new.replicas))) }}
+{{- end }}
 {{- if and $old.version $new.version (semverCompare (printf "<%s.0" $old.version) (print $new.version ".0")) }}
 {{- $harms = append $harms (list "older-kafka" $release.Name (printf "would downgrade from Kafka %s to %s. An older Kafka does not start if the metadata version is newer than it supports" $old.version $new.version)) }}
 {{- end }}
@@ -237,7 +240,7 @@ files of its pods.
 {{- if eq (toJson $from) (toJson $to) }}
 {{- list "voters" $old.set (printf "the addresses of the quorum members would change, for example from %s to %s. During the restart, members with old and new addresses could not find each other%s" (get $old.members (first $from)) (get $new.members (first $to)) $instead) | toJson }}
 {{- else }}
-{{- list "voters" $old.set (printf "the quorum members would change from ids %s to ids %s. During the restart, two leaders could be elected, and topics could be lost%s" (join ", " $from) (join ", " $to) $instead) (ternary "" (len $to | printf ":%d") (eq (len $from) (len $to))) | toJson }}
+{{- list "voters" $old.set (printf "the quorum members would change from ids %s to ids %s. During the restart, two leaders could be elected, and topics could be lost. KRaft pods refuse other ids too, unless their environment variable ACCEPTED_VOTERS lists them%s" (join ", " $from) (join ", " $to) $instead) (ternary "" (len $to | printf ":%d") (eq (len $from) (len $to))) | toJson }}
 {{- end }}
 {{- end }}
 
@@ -331,6 +334,7 @@ themselves. Argument: StatefulSets by name, each with the files of its pods.
   "broker" $isBroker
   "controller" (contains "controller" $roles)
   "voters" (get $settings "controller.quorum.voters")
+  "dynamic" (and (eq $roles "controller") (hasKey $settings "controller.quorum.auto.join.enable"))
   "early" (and (contains "controller" $roles) (hasKey $settings "zookeeper.connect"))
   "version" (get (.set.metadata.labels | default dict) "app.kubernetes.io/version" | regexFind "^[0-9]+[.][0-9]+")
   "data" $data

@@ -88,6 +88,8 @@ serves() {
 old=
 turn() { time=$(date +%s); [ $((time / 600 % 1000)) -eq $((id % 1000)) ] && [ $((time % 600)) -lt 300 ]; }
 whole() { [ -z "$(timeout 50 /opt/kafka/bin/kafka-topics.sh --bootstrap-server "$host:9191" --command-config /etc/kafka-k8s/admin.properties --describe --under-replicated-partitions 2>/dev/null || echo unknown)" ]; }
+# The next line restarts no pod when it changes.
+whole() (. /etc/kafka-k8s/functions.sh; timeout 50 /opt/kafka/bin/kafka-run-class.sh io.github.kafkak8s.node.NodeTool whole --bootstrap-server "$host:9191" --command-config /etc/kafka-k8s/admin.properties --id "$id" >/dev/null 2>&1)
 restart() {
   if whole; then
     echo "certificates.sh: restarts Kafka, whose connections to controllers have the old certificates."
@@ -120,14 +122,178 @@ offers=9191 SSL;9092 SASL_SSL;9094 SASL_SSL;9096 SASL_SSL;9098 SSL;Certificates 
 uses=9191 SSL;Certificates of Issuer {{ .Values.certificates.issuer }};User:CN={{ include "kafka-k8s.external.fullname" . }},OU={{ .Release.Namespace }}
 {{ end -}}
 
+{{- define "kafka-k8s.external.broker.functions.sh" -}}
+#!/bin/sh
+# The functions that the other scripts share.
+host="$POD_NAME.{{ include "kafka-k8s.external.fullname" . }}-broker-headless.{{ .Release.Namespace }}.svc.{{ .Values.clusterDomain }}"
+id=${POD_NAME##*-}
+export KAFKA_HEAP_OPTS="-Xms16m -Xmx160m -XX:+ExitOnOutOfMemoryError" KAFKA_JVM_PERFORMANCE_OPTS="-XX:+UseSerialGC -XX:TieredStopAtLevel=1"
+export CLASSPATH=/etc/kafka-k8s/node.jar
+up() { cut -d. -f1 /proc/uptime; }
+
+# answers HOST: whether the server there sends a byte. A server that hangs accepts connections, too.
+# This pod's server may also close the connection. For another host, a mesh's proxy does that when the server is down.
+answers() {
+  timeout 6 bash -c 'trap "" PIPE; exec 3<>"/dev/tcp/$1/9191" && { printf "\26\3\1\0\144\1\0\0\140\3\3%032d\0\0\12\23\1\300\57\300\53\300\60\300\54\1\0\0\55\0\53\0\5\4\3\4\3\3\0\63\0\2\0\0\0\12\0\10\0\6\0\27\0\30\0\31\0\15\0\16\0\14\4\3\5\3\6\3\10\4\4\1\10\7" 0 >&3; read -r -t 5 -n 1 -u 3 -d "" _ || { [ $? -le 128 ] && [ "$1" = localhost ]; }; }' - "$1" 2>/dev/null
+}
+
+hosts() { i=0; while [ $i -lt "$2" ]; do echo "$1-$i$3"; i=$((i + 1)); done; }
+peers() { hosts {{ include "kafka-k8s.external.fullname" . }}-broker {{ int .Values.replicaCount }} .{{ include "kafka-k8s.external.fullname" . }}-broker-headless.{{ .Release.Namespace }}.svc.{{ .Values.clusterDomain }}; }
+# others NUMBER: whether so many of the other servers answer.
+others() {
+  missing=$1
+  for other in $(peers); do
+    [ "$other" = "$host" ] || ! answers "$other" || missing=$((missing - 1))
+    [ $missing -gt 0 ] || return 0
+  done
+  return 1
+}
+
+# Kafka's network threads answer a TLS handshake, even if its request handlers hang. A real request needs a JVM, so it is sent once a minute.
+hangs() {
+  tls=true
+  $tls || return 1
+  [ $(($(up) - $(cat /run/kafka/asked 2>/dev/null || echo -60))) -ge 60 ] || [ -f /run/kafka/silent ] || return 1
+  up >/run/kafka/asked
+  timeout 45 /opt/kafka/bin/kafka-run-class.sh io.github.kafkak8s.node.NodeTool hangs --bootstrap-server "$host:9191" --command-config /etc/kafka-k8s/admin.properties --id "$id" --peers "$(peers)" >/dev/null 2>&1
+  [ $? -eq 10 ]
+}
+
+# A server that hangs hears no other signal. start.sh is its parent, and ends with it.
+kill_server() {
+  for stat in /proc/[0-9]*/stat; do
+    { read -r pid name _ parent _ <"$stat"; } 2>/dev/null
+    if [ "$name" = "(java)" ] && tr '\0' '\n' 2>/dev/null <"/proc/$parent/cmdline" | grep -q '/start[.]sh$'; then kill -9 "$pid"; fi
+  done
+}
+{{ end -}}
+
+{{- define "kafka-k8s.external.broker.guard.sh" -}}
+#!/bin/sh
+# Protects the data of the cluster when Kafka starts. start.sh and ready.sh call these functions.
+settings=/run/kafka/server.properties
+setting() { sed -n "s/^$1=//p" "$settings" | tail -n 1 | tr -d ' '; }
+log_dirs=$(setting 'log[.]dirs')
+metadata_dir=$(setting 'metadata[.]log[.]dir')
+metadata_dir=${metadata_dir:-${log_dirs%%,*}}
+all_dirs=$(echo "$metadata_dir,$log_dirs" | tr , ' ')
+
+# Under other controllers, Kafka would cut its metadata log, and lose its topics. Kafka itself notes the voters, also on brokers.
+check_voters() {
+  # In a migration from ZooKeeper, nodes start with other metadata on purpose.
+  [ -z "$(setting 'zookeeper[.]connect')" ] || return 0
+  noted=$(tr '{}' '\n\n' 2>/dev/null <"$metadata_dir/__cluster_metadata-0/quorum-state" | sed -n 's/^"voterId":\([0-9]*\)$/\1/p' | sorted)
+  named=$(setting 'controller[.]quorum[.]voters' | tr , '\n' | cut -d@ -f1 | sorted)
+  case $noted in "" | "$named") return 0 ;; esac
+  [ "${ACCEPTED_VOTERS:-}" != "$named" ] || return 0
+  refusal="The data of $POD_NAME belongs to the controllers $noted, but its settings name the controllers $named. Kafka could lose all topics, so the disk is untouched."
+  refusal="$refusal Revert the change of the controllers, and delete this pod. Only if the metadata of $named is the right one, set the environment variable ACCEPTED_VOTERS=$named."
+  [ ! -w /dev/termination-log ] || echo "$refusal" >/dev/termination-log
+  echo "$refusal" >&2
+  exit 1
+}
+sorted() { sort -n | tr '\n' , | sed 's/,$//'; }
+
+# The volume keeps the last settings with which this pod was ready. If Kafka fails with newer ones, the next start uses the kept ones.
+good=$metadata_dir/last-good.properties
+rendered() { sed '/^# This pod$/,$d' "$settings"; }
+# Older values of these settings could open a listener, admit a user, or hide data.
+fixed='listener|^ssl|sasl|authoriz|super[.]users|allow[.]everyone|principal|security|provider|roles|quorum[.]voters|log[.]dirs?$|inter[.]broker|zookeeper|remote[.]log[.]storage'
+
+choose_settings() {
+  rm -f /run/kafka/fell-back
+  trap 'note_failure $?' EXIT
+  [ -s "$good" ] && [ "$(rendered)" = "$(cat /run/kafka/failed 2>/dev/null)" ] || return 0
+  changed=$({ rendered; cat "$good"; } | sed '/^#/d; /^$/d; /^ssl[.]allow[.]/d' | sort | uniq -u | cut -d= -f1 | sort -u | tr '\n' ' ')
+  [ -n "$changed" ] || return 0
+  if echo "$changed" | tr ' ' '\n' | grep -qE "$fixed"; then
+    echo "Kafka has failed with new values of ${changed% }. This pod never goes back over such settings, so correct them, or revert the change." >&2
+    return 0
+  fi
+  echo "Kafka has failed with new values of ${changed% }, and runs with its last good settings. See the error with kubectl logs --previous." \
+    "Correct the settings, or revert the change. To try the same settings again, delete this pod." | tee /run/kafka/fell-back >&2
+  { cat "$good"; sed -n '/^# This pod$/,$p' "$settings"; } >"$settings.new"
+  mv "$settings.new" "$settings"
+  # If the kept settings fail too, the new ones were not the cause.
+  rm /run/kafka/failed
+}
+
+# Blames the settings only if Kafka was never in sync, no signal ended it, and it did not wait in vain for its quorum.
+note_failure() {
+  [ "$1" -ne 0 ] && [ "$1" -lt 128 ] && [ ! -f /run/kafka/in-sync ] && [ ! -f /run/kafka/fell-back ] || return 0
+  [ -n "${formatted:-}" ] && ! quorum_accepts || rendered >/run/kafka/failed
+}
+quorum_accepts() {
+  all=0 up=0 quorum=$(setting 'controller[.]quorum[.]voters')
+  [ -n "$(setting 'process[.]roles')" ] || quorum=$(setting 'zookeeper[.]connect')
+  for server in $(echo "${quorum%%/*}" | tr , ' '); do
+    all=$((all + 1)) server=${server#*@}
+    if [ "${server%%.*}" = "$POD_NAME" ] || timeout 2 bash -c ": </dev/tcp/${server%:*}/${server#*:}" 2>/dev/null; then up=$((up + 1)); fi
+  done
+  [ $((up * 2)) -gt "$all" ]
+}
+
+# For ready.sh. A pod that fell back serves its partitions and votes, but stays unready, which stops the update.
+has_wanted_settings() {
+  [ -f /run/kafka/fell-back ] && [ "$(rendered)" != "$(cat /etc/kafka-k8s/server.properties)" ] || return 0
+  cat /run/kafka/fell-back
+  return 1
+}
+
+# A node with an empty disk waits until it cannot become a leader for data that only other nodes have.
+await_others() {
+  formatted=yes empty=
+  for dir in $all_dirs; do
+    # Kafka writes these files at its first start. The marker stays until the pod is ready, also after a crash.
+    if ! exists "$dir"/*-checkpoint "$dir"/__cluster_metadata-0/*.log; then { mkdir -p "$dir" && touch "$dir/catching-up"; } 2>/dev/null || true; fi
+    [ ! -e "$dir/catching-up" ] || empty=yes
+  done
+  [ -n "$empty" ] || return 0
+  await && return 0
+  # The other controllers need this node's vote, but its broker must not start yet.
+  [ $? -eq 10 ] || exit 1
+  /opt/kafka/bin/kafka-server-start.sh /run/kafka/controller.properties &
+  controller=$!
+  await --controller-pid "$controller" || exit 1
+  kill "$controller"
+  wait "$controller" || true
+}
+exists() { for file; do [ ! -e "$file" ] || return 0; done; return 1; }
+
+await() {
+  (
+    unset KAFKA_OPTS KAFKA_JMX_OPTS KAFKA_LOG4J_OPTS EXTRA_ARGS
+    . /etc/kafka-k8s/functions.sh
+    exec /opt/kafka/bin/kafka-run-class.sh io.github.kafkak8s.node.NodeTool await --bootstrap-server "$host:9191" --command-config /etc/kafka-k8s/admin.properties --id "$id" --peers "$(peers)" --config "$settings" "$@"
+  ) &
+  wait $!
+}
+
+before_format() {
+  rm -f /run/kafka/waiting /run/kafka/remembered
+  check_voters
+  choose_settings
+}
+
+# Once after each start, when the pod is ready. A full or broken disk must not make the pod unready.
+remember() {
+  [ ! -f /run/kafka/remembered ] || return 0
+  for dir in $all_dirs; do rm -f "$dir/catching-up"; done 2>/dev/null
+  { rendered >"$good.new" && mv "$good.new" "$good" && touch /run/kafka/remembered; } 2>/dev/null || true
+}
+{{ end -}}
+
 {{- define "kafka-k8s.external.broker.ready.sh" -}}
 #!/bin/sh
 # Ready means: since it started, this broker has been in the ISR of every partition that it has, and it still answers.
-# Kafka's tools tell the first: a file remembers it, so that later probes start no JVM. To go on regardless: touch /run/kafka/in-sync
+# node.jar tells the first: a file remembers it, so that later probes need not ask. To go on regardless: touch /run/kafka/in-sync
 . /etc/kafka-k8s/functions.sh
+. /etc/kafka-k8s/guard.sh
+ready() { rm -f /run/kafka/silent; has_wanted_settings || exit 1; remember; exit 0; }
+if [ -f /run/kafka/waiting ]; then cat /run/kafka/waiting; exit 1; fi
 if [ -f /run/kafka/in-sync ]; then
   # If no other answers either, all are busy, and clients need an address.
-  if answers localhost || ! others 1; then rm -f /run/kafka/silent; exit 0; fi
+  if answers localhost; then hangs || ready; else others 1 || ready; fi
   [ -f /run/kafka/silent ] || up >/run/kafka/silent
   silence=$(($(up) - $(cat /run/kafka/silent)))
   echo "Kafka has not answered for $silence seconds"
@@ -135,16 +301,13 @@ if [ -f /run/kafka/in-sync ]; then
   if [ "$silence" -ge 300 ] && [ ! -s /run/kafka/in-sync ]; then kill_server; fi
   exit 1
 fi
-if ! answer=$(timeout 50 /opt/kafka/bin/kafka-topics.sh --bootstrap-server "$host:9191" --command-config /etc/kafka-k8s/admin.properties --describe --under-replicated-partitions 2>&1); then
-  why=$(echo "$answer" | grep -v WARN | head -n 1)
-  echo "Kafka does not answer${why:+: $why}"
+answers localhost || { echo "Kafka does not answer yet"; exit 1; }
+if ! answer=$(timeout 50 /opt/kafka/bin/kafka-run-class.sh io.github.kafkak8s.node.NodeTool in-sync --bootstrap-server "$host:9191" --command-config /etc/kafka-k8s/admin.properties --id "$id" 2>&1); then
+  echo "${answer:-Kafka does not answer within 50 seconds}" | head -n 3
   exit 1
 fi
-echo "$answer" | awk -v id="$id" -v node=",$id," '
-$7 == "Replicas:" && index("," $8 ",", node) && !index("," $10 ",", node) { n++; example = $2 "-" $4 }
-END { if (n) { print "not yet in sync: " n " partitions, such as " example; exit 1 } }' || exit 1
-rm -f /run/kafka/silent
 touch /run/kafka/in-sync
+ready
 {{ end -}}
 
 {{- define "kafka-k8s.external.broker.server.properties" -}}
@@ -180,6 +343,8 @@ listener.name.public.scram-sha-512.sasl.jaas.config=org.apache.kafka.common.secu
 listener.name.public.scram-sha-512.connections.max.reauth.ms=3600000
 authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer
 super.users={{ include "kafka-k8s.external.superUsers" . }}
+# The next line restarts no pod when it changes.
+ssl.allow.san.changes=true
 
 # Storage
 log.dirs=/var/lib/kafka/data/logs
@@ -236,6 +401,8 @@ for dir in $(echo "$dirs" | tr , ' '); do
     fi
   done
 done
+# The next line restarts no pod when it changes.
+. /etc/kafka-k8s/guard.sh; before_format
 /opt/kafka/bin/kafka-storage.sh format --cluster-id {{ include "kafka-k8s.external.clusterId" . }} --config "$config" --ignore-formatted
 
 # Set here and not in the container: there, each tool run with kubectl exec would use them too.
@@ -243,6 +410,8 @@ export KAFKA_HEAP_OPTS="-Xms{{ include "kafka-k8s.external.heap" (list .Values 5
 export KAFKA_LOG4J_OPTS="-Dlog4j2.configurationFile=/etc/kafka-k8s/log4j2.yaml"
 # No -loggc: its files would grow in an emptyDir.
 export EXTRA_ARGS="-name kafkaServer"
+# The next line restarts no pod when it changes.
+await_others
 set +e
 /opt/kafka/bin/kafka-server-start.sh "$config" &
 kafka=$!
@@ -275,13 +444,10 @@ exit "$code"
 # To stop it at once: rm /run/kafka/in-sync
 . /etc/kafka-k8s/functions.sh
 # A server that hangs does not hear the order to stop.
-if [ -f /run/kafka/in-sync ] && [ -f /run/kafka/silent ] && ! answers localhost; then kill_server; exit 0; fi
+if [ -f /run/kafka/in-sync ] && [ -f /run/kafka/silent ] && { ! answers localhost || hangs; }; then kill_server; exit 0; fi
 [ ! -f /run/kafka/in-sync ] || echo stops >/run/kafka/in-sync
 # Whether each partition that this broker has in sync has all other replicas.
-replaceable() {
-  partitions=$(timeout $((end + 20 - $(up))) /opt/kafka/bin/kafka-topics.sh --bootstrap-server "$host:9191" --command-config /etc/kafka-k8s/admin.properties --describe --under-replicated-partitions 2>&1) &&
-    echo "$partitions" | awk -v id=",$id," '$7 == "Replicas:" && index("," $10 ",", id) { exit 1 }'
-}
+replaceable() { timeout $((end + 20 - $(up))) /opt/kafka/bin/kafka-run-class.sh io.github.kafkak8s.node.NodeTool replaceable --bootstrap-server "$host:9191" --command-config /etc/kafka-k8s/admin.properties --id "$id" >/dev/null 2>&1; }
 may_stop() { replaceable; }
 # The pod knows its own name from /etc/hosts, even when its Service is gone.
 reachable() { for _ in 1 2 3; do timeout 5 bash -c ": </dev/tcp/$host/9191 </dev/tcp/${host#*.}/9191" 2>/dev/null && return; sleep 1; done; return 1; }

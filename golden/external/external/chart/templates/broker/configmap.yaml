@@ -11,6 +11,8 @@ metadata:
   {{- end }}
   labels:
     {{- include "kafka-k8s.external.broker.labels" . | nindent 4 }}
+binaryData:
+  node.jar: {{ .Files.Get "files/node.jar.base64" | required "files/node.jar.base64 is missing. Copy the whole folder of the chart, and let no .helmignore leave this file out" }}
 data:
   admin.properties: |
     {{- include "kafka-k8s.external.files.admin.properties" . | nindent 4 }}
@@ -19,7 +21,9 @@ data:
   facts.properties: |
     {{- include "kafka-k8s.external.broker.facts.properties" . | nindent 4 }}
   functions.sh: |
-    {{- include "kafka-k8s.external.files.functions.sh" . | nindent 4 }}
+    {{- include "kafka-k8s.external.broker.functions.sh" . | nindent 4 }}
+  guard.sh: |
+    {{- include "kafka-k8s.external.broker.guard.sh" . | nindent 4 }}
   log4j2.yaml: |
     {{- include "kafka-k8s.external.files.log4j2.yaml" . | nindent 4 }}
   ready.sh: |

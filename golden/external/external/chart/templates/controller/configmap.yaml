@@ -11,6 +11,8 @@ metadata:
   {{- end }}
   labels:
     {{- include "kafka-k8s.external.controller.labels" . | nindent 4 }}
+binaryData:
+  node.jar: {{ .Files.Get "files/node.jar.base64" | required "files/node.jar.base64 is missing. Copy the whole folder of the chart, and let no .helmignore leave this file out" }}
 data:
   admin.properties: |
     {{- include "kafka-k8s.external.files.admin.properties" . | nindent 4 }}
@@ -19,36 +21,9 @@ data:
   facts.properties: |
     {{- include "kafka-k8s.external.controller.facts.properties" . | nindent 4 }}
   functions.sh: |
-    #!/bin/sh
-    # What ready.sh and stop.sh have in common.
-    host="$POD_NAME.{{ include "kafka-k8s.external.fullname" . }}-controller-headless.{{ .Release.Namespace }}.svc.{{ .Values.clusterDomain }}"
-    id=$((1000 + ${POD_NAME##*-}))
-    export KAFKA_HEAP_OPTS="-Xmx64m -XX:+ExitOnOutOfMemoryError" KAFKA_JVM_PERFORMANCE_OPTS="-XX:+UseSerialGC -XX:TieredStopAtLevel=1"
-    up() { cut -d. -f1 /proc/uptime; }
-
-    # answers HOST: whether the server there says anything, or closes the connection. One that hangs accepts connections, too.
-    answers() {
-      timeout 6 bash -c 'trap "" PIPE; exec 3<>"/dev/tcp/$1/9193" && { printf "\26\3\1\0\144\1\0\0\140\3\3%032d\0\0\12\23\1\300\57\300\53\300\60\300\54\1\0\0\55\0\53\0\5\4\3\4\3\3\0\63\0\2\0\0\0\12\0\10\0\6\0\27\0\30\0\31\0\15\0\16\0\14\4\3\5\3\6\3\10\4\4\1\10\7" 0 >&3; read -r -t 5 -u 3 -d "" _; [ $? -le 128 ]; }' - "$1" 2>/dev/null
-    }
-
-    hosts() { i=0; while [ $i -lt "$2" ]; do echo "$1-$i$3"; i=$((i + 1)); done; }
-    # others NUMBER: whether so many of the other servers answer.
-    others() {
-      missing=$1
-      for other in $(hosts {{ include "kafka-k8s.external.fullname" . }}-controller 3 .{{ include "kafka-k8s.external.fullname" . }}-controller-headless.{{ .Release.Namespace }}.svc.{{ .Values.clusterDomain }}); do
-        [ "$other" = "$host" ] || ! answers "$other" || missing=$((missing - 1))
-        [ $missing -gt 0 ] || return 0
-      done
-      return 1
-    }
-
-    # A server that hangs hears no other signal. start.sh is process 1, and ends with it.
-    kill_server() {
-      for stat in /proc/[0-9]*/stat; do
-        { read -r pid name _ parent _ <"$stat"; } 2>/dev/null
-        [ "$name $parent" != "(java) 1" ] || kill -9 "$pid"
-      done
-    }
+    {{- include "kafka-k8s.external.controller.functions.sh" . | nindent 4 }}
+  guard.sh: |
+    {{- include "kafka-k8s.external.controller.guard.sh" . | nindent 4 }}
   log4j2.yaml: |
     {{- include "kafka-k8s.external.files.log4j2.yaml" . | nindent 4 }}
   ready.sh: |

@@ -11,15 +11,18 @@ metadata:
   {{- end }}
   labels:
     {{- include "kafka-k8s.fast.broker.labels" . | nindent 4 }}
-{{- if .Values.metrics.enabled }}
 binaryData:
+  node.jar: {{ .Files.Get "files/node.jar.base64" | required "files/node.jar.base64 is missing. Copy the whole folder of the chart, and let no .helmignore leave this file out" }}
+  {{- if .Values.metrics.enabled }}
   sidecar.jar: {{ .Files.Get "files/sidecar.jar.base64" | required "files/sidecar.jar.base64 is missing. Copy the whole folder of the chart, and let no .helmignore leave this file out" }}
-{{- end }}
+  {{- end }}
 data:
   facts.properties: |
     {{- include "kafka-k8s.fast.broker.facts.properties" . | nindent 4 }}
   functions.sh: |
-    {{- include "kafka-k8s.fast.files.functions.sh" . | nindent 4 }}
+    {{- include "kafka-k8s.fast.broker.functions.sh" . | nindent 4 }}
+  guard.sh: |
+    {{- include "kafka-k8s.fast.broker.guard.sh" . | nindent 4 }}
   {{- if .Values.metrics.enabled }}
   jmx-exporter.yaml: |
     {{- include "kafka-k8s.fast.broker.jmx-exporter.yaml" . | nindent 4 }}

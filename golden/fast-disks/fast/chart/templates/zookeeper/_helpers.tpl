@@ -45,6 +45,39 @@ offers=servers without TLS
 uses=servers without TLS
 {{ end -}}
 
+{{- define "kafka-k8s.fast.zookeeper.functions.sh" -}}
+#!/bin/sh
+# The functions that the other scripts share.
+host="$POD_NAME.{{ include "kafka-k8s.fast.fullname" . }}-zookeeper-headless.{{ .Release.Namespace }}.svc.{{ .Values.clusterDomain }}"
+up() { cut -d. -f1 /proc/uptime; }
+
+# answers HOST: whether the server there sends a byte. A server that hangs accepts connections, too.
+# This pod's server may also close the connection. For another host, a mesh's proxy does that when the server is down.
+answers() {
+  timeout 6 bash -c 'trap "" PIPE; exec 3<>"/dev/tcp/$1/2181" && { echo srvr >&3; read -r -t 5 -n 1 -u 3 -d "" _ || { [ $? -le 128 ] && [ "$1" = localhost ]; }; }' - "$1" 2>/dev/null
+}
+
+hosts() { i=0; while [ $i -lt "$2" ]; do echo "$1-$i$3"; i=$((i + 1)); done; }
+peers() { hosts {{ include "kafka-k8s.fast.fullname" . }}-zookeeper 3 .{{ include "kafka-k8s.fast.fullname" . }}-zookeeper-headless.{{ .Release.Namespace }}.svc.{{ .Values.clusterDomain }}; }
+# others NUMBER: whether so many of the other servers answer.
+others() {
+  missing=$1
+  for other in $(peers); do
+    [ "$other" = "$host" ] || ! answers "$other" || missing=$((missing - 1))
+    [ $missing -gt 0 ] || return 0
+  done
+  return 1
+}
+
+# A server that hangs hears no other signal. start.sh is its parent, and ends with it.
+kill_server() {
+  for stat in /proc/[0-9]*/stat; do
+    { read -r pid name _ parent _ <"$stat"; } 2>/dev/null
+    if [ "$name" = "(java)" ] && tr '\0' '\n' 2>/dev/null <"/proc/$parent/cmdline" | grep -q '/start[.]sh$'; then kill -9 "$pid"; fi
+  done
+}
+{{ end -}}
+
 {{- define "kafka-k8s.fast.zookeeper.start.sh" -}}
 #!/bin/sh
 # Gives this server its id, and runs ZooKeeper.

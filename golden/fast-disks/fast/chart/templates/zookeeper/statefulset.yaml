@@ -25,8 +25,8 @@ spec:
   template:
     metadata:
       annotations:
-        checksum/start.sh: {{ include "kafka-k8s.fast.zookeeper.start.sh" . | replace "\r" "" | sha256sum | quote }}
-        checksum/zoo.cfg: {{ include "kafka-k8s.fast.zookeeper.zoo.cfg" . | replace "\r" "" | sha256sum | quote }}
+        checksum/start.sh: {{ regexReplaceAll `(?m)^# The next line restarts no pod.*\n.*\n` (include "kafka-k8s.fast.zookeeper.start.sh" . | replace "\r" "") "" | sha256sum | quote }}
+        checksum/zoo.cfg: {{ regexReplaceAll `(?m)^# The next line restarts no pod.*\n.*\n` (include "kafka-k8s.fast.zookeeper.zoo.cfg" . | replace "\r" "") "" | sha256sum | quote }}
         {{- /* Service mesh */}}
         {{- if eq .Values.serviceMesh "linkerd" }}
         config.alpha.linkerd.io/proxy-enable-native-sidecar: "true"

@@ -11,11 +11,15 @@ metadata:
   {{- end }}
   labels:
     {{- include "kafka-k8s.payments.broker.labels" . | nindent 4 }}
+binaryData:
+  node.jar: {{ .Files.Get "files/node.jar.base64" | required "files/node.jar.base64 is missing. Copy the whole folder of the chart, and let no .helmignore leave this file out" }}
 data:
   facts.properties: |
     {{- include "kafka-k8s.payments.broker.facts.properties" . | nindent 4 }}
   functions.sh: |
-    {{- include "kafka-k8s.payments.files.functions.sh" . | nindent 4 }}
+    {{- include "kafka-k8s.payments.broker.functions.sh" . | nindent 4 }}
+  guard.sh: |
+    {{- include "kafka-k8s.payments.broker.guard.sh" . | nindent 4 }}
   {{- if .Values.metrics.enabled }}
   jmx-exporter.yaml: |
     {{- include "kafka-k8s.payments.controller.jmx-exporter.yaml" . | nindent 4 }}

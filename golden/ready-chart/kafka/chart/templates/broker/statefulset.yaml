@@ -27,8 +27,8 @@ spec:
     metadata:
       annotations:
         {{- if .Values.tls.enabled }}
-        checksum/admin.properties: {{ include "kafka-k8s.kafka.files.admin.properties" . | replace "\r" "" | sha256sum | quote }}
-        checksum/certificates.sh: {{ include "kafka-k8s.kafka.broker.certificates.sh" . | replace "\r" "" | sha256sum | quote }}
+        checksum/admin.properties: {{ regexReplaceAll `(?m)^# The next line restarts no pod.*\n.*\n` (include "kafka-k8s.kafka.files.admin.properties" . | replace "\r" "") "" | sha256sum | quote }}
+        checksum/certificates.sh: {{ regexReplaceAll `(?m)^# The next line restarts no pod.*\n.*\n` (include "kafka-k8s.kafka.broker.certificates.sh" . | replace "\r" "") "" | sha256sum | quote }}
         {{- end }}
         {{- if .Values.metrics.enabled }}
         {{- if .Values.metrics.prometheusRule.enabled }}
@@ -37,9 +37,9 @@ spec:
         checksum/jmx-exporter.yaml: "3b225fc55829d2f02593d0b106f85bc3864a8a3ed43b63916eb9d83a3722bb48"
         {{- end }}
         {{- end }}
-        checksum/log4j2.yaml: {{ include "kafka-k8s.kafka.files.log4j2.yaml" . | replace "\r" "" | sha256sum | quote }}
-        checksum/server.properties: {{ include "kafka-k8s.kafka.broker.server.properties" . | replace "\r" "" | sha256sum | quote }}
-        checksum/start.sh: {{ include "kafka-k8s.kafka.broker.start.sh" . | replace "\r" "" | sha256sum | quote }}
+        checksum/log4j2.yaml: {{ regexReplaceAll `(?m)^# The next line restarts no pod.*\n.*\n` (include "kafka-k8s.kafka.files.log4j2.yaml" . | replace "\r" "") "" | sha256sum | quote }}
+        checksum/server.properties: {{ regexReplaceAll `(?m)^# The next line restarts no pod.*\n.*\n` (include "kafka-k8s.kafka.broker.server.properties" . | replace "\r" "") "" | sha256sum | quote }}
+        checksum/start.sh: {{ regexReplaceAll `(?m)^# The next line restarts no pod.*\n.*\n` (include "kafka-k8s.kafka.broker.start.sh" . | replace "\r" "") "" | sha256sum | quote }}
         {{- /* Service mesh */}}
         {{- if eq .Values.serviceMesh "linkerd" }}
         config.alpha.linkerd.io/proxy-enable-native-sidecar: "true"

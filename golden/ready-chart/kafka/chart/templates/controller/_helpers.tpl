@@ -162,6 +162,183 @@ offers={{ join ";" $items }}
 uses={{ join ";" $items }}
 {{ end -}}
 
+{{- define "kafka-k8s.kafka.controller.functions.sh" -}}
+#!/bin/sh
+# The functions that the other scripts share.
+host="$POD_NAME.{{ include "kafka-k8s.kafka.fullname" . }}-controller-headless.{{ .Release.Namespace }}.svc.{{ .Values.clusterDomain }}"
+id=$((1000 + ${POD_NAME##*-}))
+export KAFKA_HEAP_OPTS="-Xms16m -Xmx160m -XX:+ExitOnOutOfMemoryError" KAFKA_JVM_PERFORMANCE_OPTS="-XX:+UseSerialGC -XX:TieredStopAtLevel=1"
+export CLASSPATH=/etc/kafka-k8s/node.jar
+up() { cut -d. -f1 /proc/uptime; }
+
+# answers HOST: whether the server there sends a byte. A server that hangs accepts connections, too.
+# This pod's server may also close the connection. For another host, a mesh's proxy does that when the server is down.
+answers() {
+{{- if .Values.tls.enabled }}
+  timeout 6 bash -c 'trap "" PIPE; exec 3<>"/dev/tcp/$1/9193" && { printf "\26\3\1\0\144\1\0\0\140\3\3%032d\0\0\12\23\1\300\57\300\53\300\60\300\54\1\0\0\55\0\53\0\5\4\3\4\3\3\0\63\0\2\0\0\0\12\0\10\0\6\0\27\0\30\0\31\0\15\0\16\0\14\4\3\5\3\6\3\10\4\4\1\10\7" 0 >&3; read -r -t 5 -n 1 -u 3 -d "" _ || { [ $? -le 128 ] && [ "$1" = localhost ]; }; }' - "$1" 2>/dev/null
+{{- else }}
+  timeout 6 bash -c 'trap "" PIPE; exec 3<>"/dev/tcp/$1/9093" && { printf "\0\0\0\12\0\22\0\0\0\0\0\1\377\377" >&3; read -r -t 5 -n 1 -u 3 -d "" _ || { [ $? -le 128 ] && [ "$1" = localhost ]; }; }' - "$1" 2>/dev/null
+{{- end }}
+}
+
+hosts() { i=0; while [ $i -lt "$2" ]; do echo "$1-$i$3"; i=$((i + 1)); done; }
+peers() { hosts {{ include "kafka-k8s.kafka.fullname" . }}-controller {{ int .Values.controller.replicaCount }} .{{ include "kafka-k8s.kafka.fullname" . }}-controller-headless.{{ .Release.Namespace }}.svc.{{ .Values.clusterDomain }}; }
+# others NUMBER: whether so many of the other servers answer.
+others() {
+  missing=$1
+  for other in $(peers); do
+    [ "$other" = "$host" ] || ! answers "$other" || missing=$((missing - 1))
+    [ $missing -gt 0 ] || return 0
+  done
+  return 1
+}
+
+# Kafka's network threads answer a TLS handshake, even if its request handlers hang. A real request needs a JVM, so it is sent once a minute.
+hangs() {
+{{- if .Values.tls.enabled }}
+  tls=true
+{{- else }}
+  tls=false
+{{- end }}
+  $tls || return 1
+  [ $(($(up) - $(cat /run/kafka/asked 2>/dev/null || echo -60))) -ge 60 ] || [ -f /run/kafka/silent ] || return 1
+  up >/run/kafka/asked
+{{- if .Values.tls.enabled }}
+  timeout 45 /opt/kafka/bin/kafka-run-class.sh io.github.kafkak8s.node.NodeTool hangs --bootstrap-controller "$host:9193" --command-config /etc/kafka-k8s/admin.properties --id "$id" --peers "$(peers)" >/dev/null 2>&1
+{{- else }}
+  timeout 45 /opt/kafka/bin/kafka-run-class.sh io.github.kafkak8s.node.NodeTool hangs --bootstrap-controller "$host:9093" --id "$id" --peers "$(peers)" >/dev/null 2>&1
+{{- end }}
+  [ $? -eq 10 ]
+}
+
+# A server that hangs hears no other signal. start.sh is its parent, and ends with it.
+kill_server() {
+  for stat in /proc/[0-9]*/stat; do
+    { read -r pid name _ parent _ <"$stat"; } 2>/dev/null
+    if [ "$name" = "(java)" ] && tr '\0' '\n' 2>/dev/null <"/proc/$parent/cmdline" | grep -q '/start[.]sh$'; then kill -9 "$pid"; fi
+  done
+}
+{{ end -}}
+
+{{- define "kafka-k8s.kafka.controller.guard.sh" -}}
+#!/bin/sh
+# Protects the data of the cluster when Kafka starts. start.sh and ready.sh call these functions.
+settings=/run/kafka/server.properties
+setting() { sed -n "s/^$1=//p" "$settings" | tail -n 1 | tr -d ' '; }
+log_dirs=$(setting 'log[.]dirs')
+metadata_dir=$(setting 'metadata[.]log[.]dir')
+metadata_dir=${metadata_dir:-${log_dirs%%,*}}
+all_dirs=$(echo "$metadata_dir,$log_dirs" | tr , ' ')
+
+# Under other controllers, Kafka would cut its metadata log, and lose its topics. Kafka itself notes the voters, also on brokers.
+check_voters() {
+  # In a migration from ZooKeeper, nodes start with other metadata on purpose.
+  [ -z "$(setting 'zookeeper[.]connect')" ] || return 0
+  noted=$(tr '{}' '\n\n' 2>/dev/null <"$metadata_dir/__cluster_metadata-0/quorum-state" | sed -n 's/^"voterId":\([0-9]*\)$/\1/p' | sorted)
+  named=$(setting 'controller[.]quorum[.]voters' | tr , '\n' | cut -d@ -f1 | sorted)
+  case $noted in "" | "$named") return 0 ;; esac
+  [ "${ACCEPTED_VOTERS:-}" != "$named" ] || return 0
+  refusal="The data of $POD_NAME belongs to the controllers $noted, but its settings name the controllers $named. Kafka could lose all topics, so the disk is untouched."
+  refusal="$refusal Revert the change of the controllers, and delete this pod. Only if the metadata of $named is the right one, set the environment variable ACCEPTED_VOTERS=$named."
+  [ ! -w /dev/termination-log ] || echo "$refusal" >/dev/termination-log
+  echo "$refusal" >&2
+  exit 1
+}
+sorted() { sort -n | tr '\n' , | sed 's/,$//'; }
+
+# The volume keeps the last settings with which this pod was ready. If Kafka fails with newer ones, the next start uses the kept ones.
+good=$metadata_dir/last-good.properties
+rendered() { sed '/^# This pod$/,$d' "$settings"; }
+# Older values of these settings could open a listener, admit a user, or hide data.
+fixed='listener|^ssl|sasl|authoriz|super[.]users|allow[.]everyone|principal|security|provider|roles|quorum[.]voters|log[.]dirs?$|inter[.]broker|zookeeper|remote[.]log[.]storage'
+
+choose_settings() {
+  rm -f /run/kafka/fell-back
+  trap 'note_failure $?' EXIT
+  [ -s "$good" ] && [ "$(rendered)" = "$(cat /run/kafka/failed 2>/dev/null)" ] || return 0
+  changed=$({ rendered; cat "$good"; } | sed '/^#/d; /^$/d; /^ssl[.]allow[.]/d' | sort | uniq -u | cut -d= -f1 | sort -u | tr '\n' ' ')
+  [ -n "$changed" ] || return 0
+  if echo "$changed" | tr ' ' '\n' | grep -qE "$fixed"; then
+    echo "Kafka has failed with new values of ${changed% }. This pod never goes back over such settings, so correct them, or revert the change." >&2
+    return 0
+  fi
+  echo "Kafka has failed with new values of ${changed% }, and runs with its last good settings. See the error with kubectl logs --previous." \
+    "Correct the settings, or revert the change. To try the same settings again, delete this pod." | tee /run/kafka/fell-back >&2
+  { cat "$good"; sed -n '/^# This pod$/,$p' "$settings"; } >"$settings.new"
+  mv "$settings.new" "$settings"
+  # If the kept settings fail too, the new ones were not the cause.
+  rm /run/kafka/failed
+}
+
+# Blames the settings only if Kafka was never in sync, no signal ended it, and it did not wait in vain for its quorum.
+note_failure() {
+  [ "$1" -ne 0 ] && [ "$1" -lt 128 ] && [ ! -f /run/kafka/in-sync ] && [ ! -f /run/kafka/fell-back ] || return 0
+  [ -n "${formatted:-}" ] && ! quorum_accepts || rendered >/run/kafka/failed
+}
+quorum_accepts() {
+  all=0 up=0 quorum=$(setting 'controller[.]quorum[.]voters')
+  [ -n "$(setting 'process[.]roles')" ] || quorum=$(setting 'zookeeper[.]connect')
+  for server in $(echo "${quorum%%/*}" | tr , ' '); do
+    all=$((all + 1)) server=${server#*@}
+    if [ "${server%%.*}" = "$POD_NAME" ] || timeout 2 bash -c ": </dev/tcp/${server%:*}/${server#*:}" 2>/dev/null; then up=$((up + 1)); fi
+  done
+  [ $((up * 2)) -gt "$all" ]
+}
+
+# For ready.sh. A pod that fell back serves its partitions and votes, but stays unready, which stops the update.
+has_wanted_settings() {
+  [ -f /run/kafka/fell-back ] && [ "$(rendered)" != "$(cat /etc/kafka-k8s/server.properties)" ] || return 0
+  cat /run/kafka/fell-back
+  return 1
+}
+
+# A node with an empty disk waits until it cannot become a leader for data that only other nodes have.
+await_others() {
+  formatted=yes empty=
+  for dir in $all_dirs; do
+    # Kafka writes these files at its first start. The marker stays until the pod is ready, also after a crash.
+    if ! exists "$dir"/*-checkpoint "$dir"/__cluster_metadata-0/*.log; then { mkdir -p "$dir" && touch "$dir/catching-up"; } 2>/dev/null || true; fi
+    [ ! -e "$dir/catching-up" ] || empty=yes
+  done
+  [ -n "$empty" ] || return 0
+  await && return 0
+  # The other controllers need this node's vote, but its broker must not start yet.
+  [ $? -eq 10 ] || exit 1
+  /opt/kafka/bin/kafka-server-start.sh /run/kafka/controller.properties &
+  controller=$!
+  await --controller-pid "$controller" || exit 1
+  kill "$controller"
+  wait "$controller" || true
+}
+exists() { for file; do [ ! -e "$file" ] || return 0; done; return 1; }
+
+await() {
+  (
+    unset KAFKA_OPTS KAFKA_JMX_OPTS KAFKA_LOG4J_OPTS EXTRA_ARGS
+    . /etc/kafka-k8s/functions.sh
+{{- if .Values.tls.enabled }}
+    exec /opt/kafka/bin/kafka-run-class.sh io.github.kafkak8s.node.NodeTool await --bootstrap-controller "$host:9193" --command-config /etc/kafka-k8s/admin.properties --id "$id" --peers "$(peers)" --config "$settings" "$@"
+{{- else }}
+    exec /opt/kafka/bin/kafka-run-class.sh io.github.kafkak8s.node.NodeTool await --bootstrap-controller "$host:9093" --id "$id" --peers "$(peers)" --config "$settings" "$@"
+{{- end }}
+  ) &
+  wait $!
+}
+
+before_format() {
+  rm -f /run/kafka/waiting /run/kafka/remembered
+  check_voters
+  choose_settings
+}
+
+# Once after each start, when the pod is ready. A full or broken disk must not make the pod unready.
+remember() {
+  [ ! -f /run/kafka/remembered ] || return 0
+  for dir in $all_dirs; do rm -f "$dir/catching-up"; done 2>/dev/null
+  { rendered >"$good.new" && mv "$good.new" "$good" && touch /run/kafka/remembered; } 2>/dev/null || true
+}
+{{ end -}}
+
 {{- define "kafka-k8s.kafka.controller.jmx-exporter.yaml" -}}
 # Rendered by kafka-k8s: a small allow-list; a series for each partition makes scrapes slow.
 lowercaseOutputName: true
@@ -179,6 +356,8 @@ includeObjectNames:
   - kafka.server:type=raft-metrics
   - java.lang:type=Memory
   - java.lang:type=GarbageCollector,name=*
+# The next line restarts no pod when it changes.
+  - java.lang:type=Runtime
 rules:
   - pattern: kafka.(\w+)<type=(\w+), name=(\w+)PerSec><>Count
     name: kafka_$1_$2_$3_total
@@ -213,16 +392,21 @@ rules:
     cache: true
     labels:
       collector: $1
+# The next line restarts no pod when it changes.
+  - {pattern: java.lang<type=Runtime><>StartTime, name: jvm_start_time_seconds, type: GAUGE, valueFactor: 0.001}
 {{ end -}}
 
 {{- define "kafka-k8s.kafka.controller.ready.sh" -}}
 #!/bin/sh
 # Ready means: since it started, this controller has caught up with the quorum, and it still answers.
-# Kafka's tools tell the first: a file remembers it, so that later probes start no JVM. To go on regardless: touch /run/kafka/in-sync
+# node.jar tells the first: a file remembers it, so that later probes need not ask. To go on regardless: touch /run/kafka/in-sync
 . /etc/kafka-k8s/functions.sh
+. /etc/kafka-k8s/guard.sh
+ready() { rm -f /run/kafka/silent; has_wanted_settings || exit 1; remember; exit 0; }
+if [ -f /run/kafka/waiting ]; then cat /run/kafka/waiting; exit 1; fi
 if [ -f /run/kafka/in-sync ]; then
   # If no other answers either, all are busy, and clients need an address.
-  if answers localhost || ! others 1; then rm -f /run/kafka/silent; exit 0; fi
+  if answers localhost; then hangs || ready; else others 1 || ready; fi
   [ -f /run/kafka/silent ] || up >/run/kafka/silent
   silence=$(($(up) - $(cat /run/kafka/silent)))
   echo "Kafka has not answered for $silence seconds"
@@ -230,20 +414,17 @@ if [ -f /run/kafka/in-sync ]; then
   if [ "$silence" -ge 300 ] && [ ! -s /run/kafka/in-sync ]; then kill_server; fi
   exit 1
 fi
+answers localhost || { echo "Kafka does not answer yet"; exit 1; }
 {{- if .Values.tls.enabled }}
-if ! answer=$(timeout 50 /opt/kafka/bin/kafka-metadata-quorum.sh --bootstrap-controller "$host:9193" --command-config /etc/kafka-k8s/admin.properties describe --replication 2>&1); then
+if ! answer=$(timeout 50 /opt/kafka/bin/kafka-run-class.sh io.github.kafkak8s.node.NodeTool in-sync --bootstrap-controller "$host:9193" --command-config /etc/kafka-k8s/admin.properties --id "$id" 2>&1); then
 {{- else }}
-if ! answer=$(timeout 50 /opt/kafka/bin/kafka-metadata-quorum.sh --bootstrap-controller "$host:9093" describe --replication 2>&1); then
+if ! answer=$(timeout 50 /opt/kafka/bin/kafka-run-class.sh io.github.kafkak8s.node.NodeTool in-sync --bootstrap-controller "$host:9093" --id "$id" 2>&1); then
 {{- end }}
-  why=$(echo "$answer" | grep -v WARN | head -n 1)
-  echo "Kafka does not answer${why:+: $why}"
+  echo "${answer:-Kafka does not answer within 50 seconds}" | head -n 3
   exit 1
 fi
-echo "$answer" | awk -v id="$id" -v node=",$id," '
-$1 == id && $7 != "Observer" { lag = $4; found = 1 }
-END { if (!found || lag >= 100) { print "not yet in the quorum, or " lag " records behind"; exit 1 } }' || exit 1
-rm -f /run/kafka/silent
 touch /run/kafka/in-sync
+ready
 {{ end -}}
 
 {{- define "kafka-k8s.kafka.controller.server.properties" -}}
@@ -299,6 +480,8 @@ ssl.truststore.location=/etc/kafka-tls/cluster/ca.crt
 ssl.client.auth=required
 authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer
 super.users={{ include "kafka-k8s.kafka.superUsers" . }}
+# The next line restarts no pod when it changes.
+ssl.allow.san.changes=true
 {{- end }}
 
 # Storage
@@ -362,6 +545,8 @@ for dir in $(echo "$dirs" | tr , ' '); do
     fi
   done
 done
+# The next line restarts no pod when it changes.
+. /etc/kafka-k8s/guard.sh; before_format
 /opt/kafka/bin/kafka-storage.sh format --cluster-id {{ include "kafka-k8s.kafka.clusterId" . }} --config "$config" --ignore-formatted
 
 # Set here and not in the container: there, each tool run with kubectl exec would use them too.
@@ -380,6 +565,8 @@ export KAFKA_OPTS="$agent"
 {{- end }}
 # No -loggc: its files would grow in an emptyDir.
 export EXTRA_ARGS="-name kafkaServer"
+# The next line restarts no pod when it changes.
+await_others
 set +e
 /opt/kafka/bin/kafka-server-start.sh "$config" &
 kafka=$!
@@ -400,7 +587,7 @@ exit "$code"
 {{- end }}
 . /etc/kafka-k8s/functions.sh
 # A server that hangs does not hear the order to stop.
-if [ -f /run/kafka/in-sync ] && [ -f /run/kafka/silent ] && ! answers localhost; then kill_server; exit 0; fi
+if [ -f /run/kafka/in-sync ] && [ -f /run/kafka/silent ] && { ! answers localhost || hangs; }; then kill_server; exit 0; fi
 [ ! -f /run/kafka/in-sync ] || echo stops >/run/kafka/in-sync
 may_stop() { others {{ include "kafka-k8s.kafka.majority" . | int }}; }
 # The pod knows its own name from /etc/hosts, even when its Service is gone.

@@ -21,21 +21,31 @@ spec:
   groups:
   - name: {{ include "kafka-k8s.kafka.fullname" . | quote }}
     rules:
+    {{- if .Values.controller.enabled }}
     - alert: KafkaOfflinePartitions
       annotations:
         description: {{ printf "Restore the brokers that are down. To find them, run: kubectl -n %s get pods -l app.kubernetes.io/instance=%s" .Release.Namespace (include "kafka-k8s.kafka.fullname" .) | quote }}
         summary: "{{ "{{" }} $value }} partitions have no leader, so clients cannot read or write them."
       expr: |
-        {{- if .Values.controller.enabled }}
         max(kafka_controller_kafkacontroller_offlinepartitionscount{namespace="{{ .Release.Namespace }}",pod=~"{{ include "kafka-k8s.kafka.fullname" . }}-controller-[0-9]+"}) > 0
-        {{- else }}
-        max(kafka_controller_kafkacontroller_offlinepartitionscount{namespace="{{ .Release.Namespace }}",pod=~"{{ include "kafka-k8s.kafka.fullname" . }}-broker-[0-9]+"}) > 0
-        {{- end }}
       for: 1m
       labels:
         kafka_cluster: {{ include "kafka-k8s.kafka.fullname" . | quote }}
         namespace: {{ .Release.Namespace | quote }}
         severity: critical
+    {{- else }}
+    - alert: KafkaOfflinePartitions
+      annotations:
+        description: {{ printf "Restore the brokers that are down. To find them, run: kubectl -n %s get pods -l app.kubernetes.io/instance=%s" .Release.Namespace (include "kafka-k8s.kafka.fullname" .) | quote }}
+        summary: "{{ "{{" }} $value }} partitions have no leader, so clients cannot read or write them."
+      expr: |
+        max(kafka_controller_kafkacontroller_offlinepartitionscount{namespace="{{ .Release.Namespace }}",pod=~"{{ include "kafka-k8s.kafka.fullname" . }}-broker-[0-9]+"}) > 0
+      for: 1m
+      labels:
+        kafka_cluster: {{ include "kafka-k8s.kafka.fullname" . | quote }}
+        namespace: {{ .Release.Namespace | quote }}
+        severity: critical
+    {{- end }}
     - alert: KafkaUnderMinIsr
       annotations:
         description: {{ printf "Pause updates and node drains, and restore the brokers that are down. To find them, run: kubectl -n %s get pods -l app.kubernetes.io/instance=%s" .Release.Namespace (include "kafka-k8s.kafka.fullname" .) | quote }}
@@ -69,16 +79,13 @@ spec:
         kafka_cluster: {{ include "kafka-k8s.kafka.fullname" . | quote }}
         namespace: {{ .Release.Namespace | quote }}
         severity: critical
+    {{- if .Values.controller.enabled }}
     - alert: KafkaUncleanLeaderElection
       annotations:
         description: "Turn off unclean.leader.election.enable, and compare the records from the last few minutes with their source."
         summary: "An out-of-sync replica became a partition leader, so records may have been lost."
       expr: |
-        {{- if .Values.controller.enabled }}
         increase(kafka_controller_controllerstats_uncleanleaderelections_total{namespace="{{ .Release.Namespace }}",pod=~"{{ include "kafka-k8s.kafka.fullname" . }}-controller-[0-9]+"}[10m]) > 0
-        {{- else }}
-        increase(kafka_controller_controllerstats_uncleanleaderelections_total{namespace="{{ .Release.Namespace }}",pod=~"{{ include "kafka-k8s.kafka.fullname" . }}-broker-[0-9]+"}[10m]) > 0
-        {{- end }}
       for: 1m
       labels:
         kafka_cluster: {{ include "kafka-k8s.kafka.fullname" . | quote }}
@@ -89,17 +96,12 @@ spec:
         description: {{ printf "Check that a majority of the controllers are running: kubectl -n %s get pods -l app.kubernetes.io/instance=%s" .Release.Namespace (include "kafka-k8s.kafka.fullname" .) | quote }}
         summary: "There are {{ "{{" }} $value }} active controllers instead of one, so Kafka cannot change topics or elect partition leaders."
       expr: |
-        {{- if .Values.controller.enabled }}
         (sum(kafka_controller_kafkacontroller_activecontrollercount{namespace="{{ .Release.Namespace }}",pod=~"{{ include "kafka-k8s.kafka.fullname" . }}-controller-[0-9]+"}) or vector(0)) != 1
-        {{- else }}
-        (sum(kafka_controller_kafkacontroller_activecontrollercount{namespace="{{ .Release.Namespace }}",pod=~"{{ include "kafka-k8s.kafka.fullname" . }}-broker-[0-9]+"}) or vector(0)) != 1
-        {{- end }}
       for: 5m
       labels:
         kafka_cluster: {{ include "kafka-k8s.kafka.fullname" . | quote }}
         namespace: {{ .Release.Namespace | quote }}
         severity: critical
-    {{- if .Values.controller.enabled }}
     - alert: KafkaControllersMissing
       annotations:
         description: {{ printf "Check the controller pods: kubectl -n %s get pods -l app.kubernetes.io/instance=%s" .Release.Namespace (include "kafka-k8s.kafka.fullname" .) | quote }}
@@ -111,22 +113,52 @@ spec:
         kafka_cluster: {{ include "kafka-k8s.kafka.fullname" . | quote }}
         namespace: {{ .Release.Namespace | quote }}
         severity: warning
-    {{- end }}
     - alert: KafkaQuorumLag
       annotations:
         description: "Check the pod's log, and check that the pod can connect to the controllers."
         summary: "{{ "{{" }} $labels.pod }} is {{ "{{" }} $value }} metadata records behind the other pods."
       expr: |
-        {{- if .Values.controller.enabled }}
         scalar(max(kafka_server_raft_high_watermark{namespace="{{ .Release.Namespace }}",pod=~"{{ include "kafka-k8s.kafka.fullname" . }}-controller-[0-9]+|{{ include "kafka-k8s.kafka.fullname" . }}-broker-[0-9]+"})) - kafka_server_raft_high_watermark{namespace="{{ .Release.Namespace }}",pod=~"{{ include "kafka-k8s.kafka.fullname" . }}-controller-[0-9]+|{{ include "kafka-k8s.kafka.fullname" . }}-broker-[0-9]+"} > 600
-        {{- else }}
-        scalar(max(kafka_server_raft_high_watermark{namespace="{{ .Release.Namespace }}",pod=~"{{ include "kafka-k8s.kafka.fullname" . }}-broker-[0-9]+"})) - kafka_server_raft_high_watermark{namespace="{{ .Release.Namespace }}",pod=~"{{ include "kafka-k8s.kafka.fullname" . }}-broker-[0-9]+"} > 600
-        {{- end }}
       for: 5m
       labels:
         kafka_cluster: {{ include "kafka-k8s.kafka.fullname" . | quote }}
         namespace: {{ .Release.Namespace | quote }}
         severity: warning
+    {{- else }}
+    - alert: KafkaUncleanLeaderElection
+      annotations:
+        description: "Turn off unclean.leader.election.enable, and compare the records from the last few minutes with their source."
+        summary: "An out-of-sync replica became a partition leader, so records may have been lost."
+      expr: |
+        increase(kafka_controller_controllerstats_uncleanleaderelections_total{namespace="{{ .Release.Namespace }}",pod=~"{{ include "kafka-k8s.kafka.fullname" . }}-broker-[0-9]+"}[10m]) > 0
+      for: 1m
+      labels:
+        kafka_cluster: {{ include "kafka-k8s.kafka.fullname" . | quote }}
+        namespace: {{ .Release.Namespace | quote }}
+        severity: critical
+    - alert: KafkaNoActiveController
+      annotations:
+        description: {{ printf "Check that a majority of the controllers are running: kubectl -n %s get pods -l app.kubernetes.io/instance=%s" .Release.Namespace (include "kafka-k8s.kafka.fullname" .) | quote }}
+        summary: "There are {{ "{{" }} $value }} active controllers instead of one, so Kafka cannot change topics or elect partition leaders."
+      expr: |
+        (sum(kafka_controller_kafkacontroller_activecontrollercount{namespace="{{ .Release.Namespace }}",pod=~"{{ include "kafka-k8s.kafka.fullname" . }}-broker-[0-9]+"}) or vector(0)) != 1
+      for: 5m
+      labels:
+        kafka_cluster: {{ include "kafka-k8s.kafka.fullname" . | quote }}
+        namespace: {{ .Release.Namespace | quote }}
+        severity: critical
+    - alert: KafkaQuorumLag
+      annotations:
+        description: "Check the pod's log, and check that the pod can connect to the controllers."
+        summary: "{{ "{{" }} $labels.pod }} is {{ "{{" }} $value }} metadata records behind the other pods."
+      expr: |
+        scalar(max(kafka_server_raft_high_watermark{namespace="{{ .Release.Namespace }}",pod=~"{{ include "kafka-k8s.kafka.fullname" . }}-broker-[0-9]+"})) - kafka_server_raft_high_watermark{namespace="{{ .Release.Namespace }}",pod=~"{{ include "kafka-k8s.kafka.fullname" . }}-broker-[0-9]+"} > 600
+      for: 5m
+      labels:
+        kafka_cluster: {{ include "kafka-k8s.kafka.fullname" . | quote }}
+        namespace: {{ .Release.Namespace | quote }}
+        severity: warning
+    {{- end }}
     - alert: KafkaBrokersMissing
       annotations:
         description: {{ printf "Check the broker pods: kubectl -n %s get pods -l app.kubernetes.io/instance=%s" .Release.Namespace (include "kafka-k8s.kafka.fullname" .) | quote }}
@@ -138,21 +170,31 @@ spec:
         kafka_cluster: {{ include "kafka-k8s.kafka.fullname" . | quote }}
         namespace: {{ .Release.Namespace | quote }}
         severity: warning
+    {{- if .Values.controller.enabled }}
     - alert: KafkaRequestHandlersBusy
       annotations:
         description: "Add brokers, or give them more CPU. If the CPU is not busy, raise num.io.threads."
         summary: "The request handlers of {{ "{{" }} $labels.pod }} are idle for only {{ "{{" }} $value | humanizePercentage }} of the time."
       expr: |
-        {{- if .Values.controller.enabled }}
         kafka_server_kafkarequesthandlerpool_requesthandleravgidlepercent{namespace="{{ .Release.Namespace }}",pod=~"{{ include "kafka-k8s.kafka.fullname" . }}-broker-[0-9]+"} < 0.2
-        {{- else }}
-        kafka_server_kafkarequesthandlerpool_brokerrequesthandleravgidlepercent{namespace="{{ .Release.Namespace }}",pod=~"{{ include "kafka-k8s.kafka.fullname" . }}-broker-[0-9]+"} < 0.2
-        {{- end }}
       for: 30m
       labels:
         kafka_cluster: {{ include "kafka-k8s.kafka.fullname" . | quote }}
         namespace: {{ .Release.Namespace | quote }}
         severity: warning
+    {{- else }}
+    - alert: KafkaRequestHandlersBusy
+      annotations:
+        description: "Add brokers, or give them more CPU. If the CPU is not busy, raise num.io.threads."
+        summary: "The request handlers of {{ "{{" }} $labels.pod }} are idle for only {{ "{{" }} $value | humanizePercentage }} of the time."
+      expr: |
+        (kafka_server_kafkarequesthandlerpool_brokerrequesthandleravgidlepercent{namespace="{{ .Release.Namespace }}",pod=~"{{ include "kafka-k8s.kafka.fullname" . }}-broker-[0-9]+"} or on (pod) clamp_min(sum by (pod) (kafka_server_kafkarequesthandlerpool_requesthandleravgidlepercent{namespace="{{ .Release.Namespace }}",pod=~"{{ include "kafka-k8s.kafka.fullname" . }}-broker-[0-9]+"}) - count by (pod) (kafka_controller_kafkacontroller_activecontrollercount{namespace="{{ .Release.Namespace }}",pod=~"{{ include "kafka-k8s.kafka.fullname" . }}-broker-[0-9]+"}), 0) or on (pod) sum by (pod) (kafka_server_kafkarequesthandlerpool_requesthandleravgidlepercent{namespace="{{ .Release.Namespace }}",pod=~"{{ include "kafka-k8s.kafka.fullname" . }}-broker-[0-9]+"})) < 0.2
+      for: 30m
+      labels:
+        kafka_cluster: {{ include "kafka-k8s.kafka.fullname" . | quote }}
+        namespace: {{ .Release.Namespace | quote }}
+        severity: warning
+    {{- end }}
     - alert: KafkaDiskFills
       annotations:
         description: "Increase the volume size in the cluster's description, or shorten the retention."
@@ -191,6 +233,34 @@ spec:
         namespace: {{ .Release.Namespace | quote }}
         severity: warning
     {{- end }}
+    {{- /* Generated certificates, dedicated controllers */}}
+    {{- if and (include "kafka-k8s.kafka.generatesCertificates" .) (not .Values.controller.enabled) }}
+    - alert: KafkaKeepsOldCertificate
+      annotations:
+        description: "Search the pod's log for certificates.sh, and restart the pod before the old certificate expires."
+        summary: "Kafka in {{ "{{" }} $labels.pod }} has not restarted since the certificate was renewed, so it still uses the old certificate."
+      expr: |
+        time() - jvm_start_time_seconds{namespace="{{ .Release.Namespace }}",pod=~"{{ include "kafka-k8s.kafka.fullname" . }}-broker-[0-9]+"} > 17280000
+      for: "1h"
+      labels:
+        kafka_cluster: {{ include "kafka-k8s.kafka.fullname" . | quote }}
+        namespace: {{ .Release.Namespace | quote }}
+        severity: warning
+    {{- end }}
+    {{- /* Dedicated controllers, generated certificates */}}
+    {{- if and .Values.controller.enabled (include "kafka-k8s.kafka.generatesCertificates" .) }}
+    - alert: KafkaKeepsOldCertificate
+      annotations:
+        description: "Search the pod's log for certificates.sh, and restart the pod before the old certificate expires."
+        summary: "Kafka in {{ "{{" }} $labels.pod }} has not restarted since the certificate was renewed, so it still uses the old certificate."
+      expr: |
+        time() - jvm_start_time_seconds{namespace="{{ .Release.Namespace }}",pod=~"{{ include "kafka-k8s.kafka.fullname" . }}-controller-[0-9]+|{{ include "kafka-k8s.kafka.fullname" . }}-broker-[0-9]+"} > 17280000
+      for: "1h"
+      labels:
+        kafka_cluster: {{ include "kafka-k8s.kafka.fullname" . | quote }}
+        namespace: {{ .Release.Namespace | quote }}
+        severity: warning
+    {{- end }}
     {{- /* Certificates from cert-manager */}}
     {{- if and .Values.tls.enabled (not .Values.tls.generated) (not .Values.tls.existingSecret) }}
     - alert: KafkaCertificateExpires
@@ -199,6 +269,47 @@ spec:
         summary: "The certificate {{ "{{" }} $labels.name }} expires in {{ "{{" }} $value | humanizeDuration }} and has not been renewed."
       expr: |
         (certmanager_certificate_expiration_timestamp_seconds{namespace="{{ .Release.Namespace }}",name=~"{{ include "kafka-k8s.kafka.fullname" . }}-tls"} or certmanager_certificate_expiration_timestamp_seconds{exported_namespace="{{ .Release.Namespace }}",name=~"{{ include "kafka-k8s.kafka.fullname" . }}-tls"}) - time() < 1209600
+      for: "1h"
+      labels:
+        kafka_cluster: {{ include "kafka-k8s.kafka.fullname" . | quote }}
+        namespace: {{ .Release.Namespace | quote }}
+        severity: critical
+    {{- end }}
+    {{- /* Certificates from cert-manager, dedicated controllers */}}
+    {{- if and (and .Values.tls.enabled (not .Values.tls.generated) (not .Values.tls.existingSecret)) (not .Values.controller.enabled) }}
+    - alert: KafkaKeepsOldCertificate
+      annotations:
+        description: "Search the pod's log for certificates.sh, and restart the pod before the old certificate expires."
+        summary: "Kafka in {{ "{{" }} $labels.pod }} has not restarted since the certificate was renewed, so it still uses the old certificate."
+      expr: |
+        jvm_start_time_seconds{namespace="{{ .Release.Namespace }}",pod=~"{{ include "kafka-k8s.kafka.fullname" . }}-broker-[0-9]+"} < scalar(max(certmanager_certificate_not_before_timestamp_seconds{namespace="{{ .Release.Namespace }}",name="{{ include "kafka-k8s.kafka.fullname" . }}-tls"} or certmanager_certificate_not_before_timestamp_seconds{exported_namespace="{{ .Release.Namespace }}",name="{{ include "kafka-k8s.kafka.fullname" . }}-tls"}) < time() - 691200)
+      for: "1h"
+      labels:
+        kafka_cluster: {{ include "kafka-k8s.kafka.fullname" . | quote }}
+        namespace: {{ .Release.Namespace | quote }}
+        severity: warning
+    {{- end }}
+    {{- /* Dedicated controllers, certificates from cert-manager */}}
+    {{- if and .Values.controller.enabled (and .Values.tls.enabled (not .Values.tls.generated) (not .Values.tls.existingSecret)) }}
+    - alert: KafkaKeepsOldCertificate
+      annotations:
+        description: "Search the pod's log for certificates.sh, and restart the pod before the old certificate expires."
+        summary: "Kafka in {{ "{{" }} $labels.pod }} has not restarted since the certificate was renewed, so it still uses the old certificate."
+      expr: |
+        jvm_start_time_seconds{namespace="{{ .Release.Namespace }}",pod=~"{{ include "kafka-k8s.kafka.fullname" . }}-controller-[0-9]+|{{ include "kafka-k8s.kafka.fullname" . }}-broker-[0-9]+"} < scalar(max(certmanager_certificate_not_before_timestamp_seconds{namespace="{{ .Release.Namespace }}",name="{{ include "kafka-k8s.kafka.fullname" . }}-tls"} or certmanager_certificate_not_before_timestamp_seconds{exported_namespace="{{ .Release.Namespace }}",name="{{ include "kafka-k8s.kafka.fullname" . }}-tls"}) < time() - 691200)
+      for: "1h"
+      labels:
+        kafka_cluster: {{ include "kafka-k8s.kafka.fullname" . | quote }}
+        namespace: {{ .Release.Namespace | quote }}
+        severity: warning
+    {{- end }}
+    {{- if .Values.tls.enabled }}
+    - alert: KafkaServedCertificateExpires
+      annotations:
+        description: "Check that the Secret has a renewed certificate. Search the pod's log for certificates.sh, and restart the pod before the old certificate expires."
+        summary: "The certificate that {{ "{{" }} $labels.instance }} serves expires in {{ "{{" }} $value | humanizeDuration }}."
+      expr: |
+        probe_ssl_earliest_cert_expiry{namespace="{{ .Release.Namespace }}",job="{{ include "kafka-k8s.kafka.fullname" . }}-certificates"} - time() < 1209600
       for: "1h"
       labels:
         kafka_cluster: {{ include "kafka-k8s.kafka.fullname" . | quote }}

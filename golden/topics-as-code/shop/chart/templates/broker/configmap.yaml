@@ -11,6 +11,8 @@ metadata:
   {{- end }}
   labels:
     {{- include "kafka-k8s.shop.broker.labels" . | nindent 4 }}
+binaryData:
+  node.jar: {{ .Files.Get "files/node.jar.base64" | required "files/node.jar.base64 is missing. Copy the whole folder of the chart, and let no .helmignore leave this file out" }}
 data:
   admin.properties: |
     {{- include "kafka-k8s.shop.files.admin.properties" . | nindent 4 }}
@@ -19,7 +21,9 @@ data:
   facts.properties: |
     {{- include "kafka-k8s.shop.broker.facts.properties" . | nindent 4 }}
   functions.sh: |
-    {{- include "kafka-k8s.shop.files.functions.sh" . | nindent 4 }}
+    {{- include "kafka-k8s.shop.broker.functions.sh" . | nindent 4 }}
+  guard.sh: |
+    {{- include "kafka-k8s.shop.broker.guard.sh" . | nindent 4 }}
   log4j2.yaml: |
     {{- include "kafka-k8s.shop.files.log4j2.yaml" . | nindent 4 }}
   ready.sh: |

@@ -26,11 +26,11 @@ spec:
   template:
     metadata:
       annotations:
-        checksum/admin.properties: {{ include "kafka-k8s.shop.files.admin.properties" . | replace "\r" "" | sha256sum | quote }}
-        checksum/certificates.sh: {{ include "kafka-k8s.shop.broker.certificates.sh" . | replace "\r" "" | sha256sum | quote }}
-        checksum/log4j2.yaml: {{ include "kafka-k8s.shop.files.log4j2.yaml" . | replace "\r" "" | sha256sum | quote }}
-        checksum/server.properties: {{ include "kafka-k8s.shop.broker.server.properties" . | replace "\r" "" | sha256sum | quote }}
-        checksum/start.sh: {{ include "kafka-k8s.shop.broker.start.sh" . | replace "\r" "" | sha256sum | quote }}
+        checksum/admin.properties: {{ regexReplaceAll `(?m)^# The next line restarts no pod.*\n.*\n` (include "kafka-k8s.shop.files.admin.properties" . | replace "\r" "") "" | sha256sum | quote }}
+        checksum/certificates.sh: {{ regexReplaceAll `(?m)^# The next line restarts no pod.*\n.*\n` (include "kafka-k8s.shop.broker.certificates.sh" . | replace "\r" "") "" | sha256sum | quote }}
+        checksum/log4j2.yaml: {{ regexReplaceAll `(?m)^# The next line restarts no pod.*\n.*\n` (include "kafka-k8s.shop.files.log4j2.yaml" . | replace "\r" "") "" | sha256sum | quote }}
+        checksum/server.properties: {{ regexReplaceAll `(?m)^# The next line restarts no pod.*\n.*\n` (include "kafka-k8s.shop.broker.server.properties" . | replace "\r" "") "" | sha256sum | quote }}
+        checksum/start.sh: {{ regexReplaceAll `(?m)^# The next line restarts no pod.*\n.*\n` (include "kafka-k8s.shop.broker.start.sh" . | replace "\r" "") "" | sha256sum | quote }}
         {{- /* Service mesh */}}
         {{- if eq .Values.serviceMesh "linkerd" }}
         config.alpha.linkerd.io/proxy-enable-native-sidecar: "true"

@@ -41,8 +41,8 @@ spec:
         [ "$attempt" -lt 10 ]
         sleep 10
       done
-      echo "hello from helm test" | ./kafka-console-producer.sh --bootstrap-server "$BOOTSTRAP" --command-config /etc/kafka-k8s/admin.properties --topic "$topic"
-      ./kafka-console-consumer.sh --bootstrap-server "$BOOTSTRAP" --command-config /etc/kafka-k8s/admin.properties --topic "$topic" --from-beginning --max-messages 1 \
+      echo "hello from helm test" | ./kafka-console-producer.sh --bootstrap-server "$BOOTSTRAP" --producer.config /etc/kafka-k8s/admin.properties --topic "$topic"
+      ./kafka-console-consumer.sh --bootstrap-server "$BOOTSTRAP" --consumer.config /etc/kafka-k8s/admin.properties --topic "$topic" --from-beginning --max-messages 1 \
         --timeout-ms 60000 | grep -x "hello from helm test"
       ./kafka-topics.sh --bootstrap-server "$BOOTSTRAP" --command-config /etc/kafka-k8s/admin.properties --delete --topic "$topic"
     env:
