@@ -177,6 +177,16 @@ class GuardScriptTest {
         assertThat(second.output()).contains("listeners", "never goes back over such settings");
     }
 
+    @Test
+    void anotherBucketIsNeverUndone() throws IOException, InterruptedException {
+        runWell();
+        KafkaCluster moved =
+                BAD.brokers(BAD.brokers().config(c -> c.plugin("rsm.config.storage.s3.bucket.name", "new")));
+        start(moved);
+
+        assertThat(start(moved).output()).contains("never goes back over such settings");
+    }
+
     private void runWell() throws IOException, InterruptedException {
         use();
         start(GOOD);

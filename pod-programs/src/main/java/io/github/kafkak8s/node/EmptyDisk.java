@@ -76,13 +76,17 @@ final class EmptyDisk {
                 if (exitCode.isPresent()) {
                     return exitCode.get();
                 }
+                if (node.isVoter() && !asVoter && controllerPid.isEmpty()) {
+                    // Only a disk with partitions is empty. The other brokers may be unable to answer without this
+                    // node's vote.
+                    return controllerFirst();
+                }
                 Thread.sleep(PAUSE_MILLIS);
             }
             out.println("The controller in this pod has ended. Another empty controller may take its turn.");
             return 1;
         } finally {
             Files.deleteIfExists(node.runFile("waiting"));
-            Files.deleteIfExists(node.runFile("start-empty"));
         }
     }
 
@@ -99,21 +103,23 @@ final class EmptyDisk {
         if (hasLeader(round)) {
             return asBroker(round, recent);
         }
-        if (voters.isNeeded(own, round) || isOverridden()) {
-            node.countAttempt();
-            if (!node.isBroker()) {
-                return start("the other controllers need its vote");
-            }
-            node.writeControllerSettings();
-            out.println("This node starts as a controller only, because the other controllers need its vote.");
-            return Optional.of(CONTROLLER_FIRST);
+        if (!voters.isNeeded(own, round) && !mustVote(voters.absent(own, round))) {
+            return Optional.empty();
         }
-        List<String> absent = voters.absent(own, round);
+        node.countAttempt();
+        return node.isBroker() ? Optional.of(controllerFirst()) : start("the other controllers need its vote");
+    }
+
+    private boolean mustVote(List<String> absent) throws IOException {
         return absent.isEmpty()
-                ? waitUnlessOverridden(
-                        "the other controllers to elect a leader", "To vote anyway, which can lose all topics")
-                : waitUnlessOverridden(
-                        pods(absent) + ", which may have metadata that no other controller has", IF_LOST);
+                ? isOverridden("the other controllers to elect a leader", "To vote anyway, which can lose all topics")
+                : isOverridden(pods(absent) + ", which may have metadata that no other controller has", IF_LOST);
+    }
+
+    private int controllerFirst() throws IOException {
+        node.writeControllerSettings();
+        out.println("This node starts as a controller only, because the other controllers may need its vote.");
+        return CONTROLLER_FIRST;
     }
 
     /** Whether a majority without this voter has the leader's committed log. Only then can an empty voter do no harm. */
@@ -187,43 +193,51 @@ final class EmptyDisk {
         }
         Map<Integer, Node> running = kafka.admin().describeCluster().nodes().get().stream()
                 .collect(Collectors.toMap(Node::id, broker -> broker));
+        // Kafka notices within seconds that this broker is gone. Until then, it cannot elect another leader.
+        if (running.containsKey(own.id())) {
+            return waitFor("Kafka to notice that it has stopped.");
+        }
         Set<TopicPartition> moving = kafka.moves().keySet();
-        boolean isOverridden = isOverridden();
         Set<Integer> absent = new TreeSet<>();
         List<Partition> electable = new ArrayList<>();
+        List<Partition> incomplete = new ArrayList<>();
         List<Partition> undecided = new ArrayList<>();
         for (Partition partition :
                 atRisk.stream().filter(one -> !one.hasLeader()).toList()) {
             List<Integer> holders = holders(partition, empty);
-            List<Integer> present =
-                    holders.stream().filter(running::containsKey).toList();
-            if (present.isEmpty() || (present.size() < holders.size() && !isOverridden)) {
-                holders.stream().filter(id -> !present.contains(id)).forEach(absent::add);
-            } else if (present.size() > 1 && (login.needsPassword() || moving.contains(partition.name()))) {
+            if (!running.keySet().containsAll(holders)) {
+                holders.stream().filter(id -> !running.containsKey(id)).forEach(absent::add);
+                incomplete.add(partition);
+            } else if (holders.size() > 1 && (login.needsPassword() || moving.contains(partition.name()))) {
                 // Connection cannot log in, and another order of the replicas would end a reassignment.
                 undecided.add(partition);
             } else {
                 electable.add(partition);
             }
         }
-        // Kafka notices within seconds that this broker is gone. Until then, it cannot elect another leader.
-        if (running.containsKey(own.id())) {
-            return waitFor("Kafka to notice that it has stopped.");
+        if (electable.isEmpty() && undecided.isEmpty() && !incomplete.isEmpty()) {
+            if (!isOverridden(
+                    "the brokers " + absent + ", which may have the newest records of " + Partition.some(incomplete),
+                    IF_LOST)) {
+                return Optional.empty();
+            }
+            incomplete.stream()
+                    .filter(one -> one.replicas().stream().anyMatch(running::containsKey))
+                    .forEach(electable::add);
+            if (electable.isEmpty() && incomplete.size() == atRisk.size()) {
+                return start("no running broker has its partitions without a leader");
+            }
         }
-        try (Elections elections = new Elections(kafka, running, tls, out)) {
-            elections.hold(electable);
-        }
-        if (!undecided.isEmpty()) {
+        if (electable.isEmpty() && !undecided.isEmpty()) {
             return waitUnlessOverridden(
                     "a leader for " + Partition.some(undecided) + ". It cannot compare the replicas. In another broker,"
                             + " run kafka-leader-election.sh --election-type unclean, which elects the first running replica",
                     ANYWAY);
         }
-        if (absent.isEmpty() || (isOverridden && !electable.isEmpty())) {
-            return waitFor("new leaders of its partitions.");
+        try (Elections elections = new Elections(kafka, running, tls, out)) {
+            elections.hold(electable);
         }
-        return waitUnlessOverridden(
-                "the brokers " + absent + ", which may have the newest records of " + Partition.some(atRisk), IF_LOST);
+        return waitFor("new leaders of its partitions.");
     }
 
     /** The other brokers that may have records of a partition. */
@@ -243,26 +257,31 @@ final class EmptyDisk {
                 .collect(Collectors.joining(" and "));
     }
 
-    private boolean isOverridden() {
-        return Files.exists(node.runFile("start-empty"));
-    }
-
     private Optional<Integer> start(String reason) {
         out.println("Kafka starts with an empty disk, because " + reason + ".");
         return Optional.of(0);
     }
 
-    /** @param condition says when a person should override the wait, or what that costs */
     private Optional<Integer> waitUnlessOverridden(String reason, String condition) throws IOException {
-        return isOverridden()
-                ? start("somebody has created start-empty")
-                : waitFor(reason + ". " + condition + ", run in this pod: touch " + node.runFile("start-empty"));
+        return isOverridden(reason, condition) ? start("somebody has created start-empty") : Optional.empty();
+    }
+
+    /**
+     * Reports a reason to wait, and tells whether a person has overridden this very reason.
+     *
+     * @param condition says when a person should override the wait, or what that costs
+     */
+    private boolean isOverridden(String reason, String condition) throws IOException {
+        waitFor(reason + ". " + condition + ", run in this pod: touch " + node.runFile("start-empty"));
+        return Files.exists(node.runFile("start-empty"));
     }
 
     /** Logs each reason once. The readiness probe prints the file, which puts the reason into the pod's events. */
     private Optional<Integer> waitFor(String reason) throws IOException {
         String line = "This pod has an empty disk, and waits for " + reason;
         if (!line.equals(printed)) {
+            // An override of another reason, or of an earlier start, must not count.
+            Files.deleteIfExists(node.runFile("start-empty"));
             printed = line;
             out.println(line);
             Files.writeString(node.runFile("waiting"), line + "\n");
