@@ -69,7 +69,7 @@ class StorageFormatTest {
         ProgramCall format = PodStart.run(files, "c-broker-0", folder).calls().get(0);
         String[] folders = PropertiesFile.parse(format.config()).get("log.dirs").split(",", -1);
         // A file in the place of the folder fails as a disk with errors does.
-        Files.createDirectories(Path.of(folders[1]).getParent());
+        Files.move(Path.of(folders[1]), folder.resolve("broken"));
         Files.writeString(Path.of(folders[1]), "");
 
         assertThat(KafkaJars.storageTool(format.arguments()))

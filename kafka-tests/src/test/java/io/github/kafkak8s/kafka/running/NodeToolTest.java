@@ -46,7 +46,8 @@ class NodeToolTest {
             until(FINE, "in-sync", broker, 100);
             until(FINE, "replaceable", broker, 0);
             until(FINE, "whole", broker, 0);
-            String controller = cluster.brokers().get(0).address("CONTROLLER");
+            String controller =
+                    cluster.brokers().get(0).setting("controller.quorum.voters").substring("0@".length());
             assertThat(run("in-sync", "--bootstrap-controller", controller, "--id", "0"))
                     .isEqualTo(FINE);
             assertThat(run("in-sync", "--bootstrap-controller", controller, "--id", "100"))
