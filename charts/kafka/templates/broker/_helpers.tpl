@@ -284,7 +284,7 @@ sorted() { sort -n | tr '\n' , | sed 's/,$//'; }
 good=$metadata_dir/last-good.properties
 rendered() { sed '/^# This pod$/,$d' "$settings"; }
 # Older values of these settings could open a listener, admit a user, or hide data.
-fixed='listener|^ssl|sasl|authoriz|super[.]users|allow[.]everyone|principal|security|provider|roles|quorum[.]voters|log[.]dirs?$|inter[.]broker|zookeeper|remote[.]log[.]storage'
+fixed='listener|^ssl|sasl|authoriz|super[.]users|allow[.]everyone|principal|security|provider|roles|quorum|log[.]dirs?$|inter[.]broker|zookeeper|remote[.]log|^rsm[.]|^rlmm[.]'
 
 choose_settings() {
   rm -f /run/kafka/fell-back
