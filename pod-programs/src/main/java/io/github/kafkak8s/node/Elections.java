@@ -8,10 +8,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
-import javax.net.ssl.SSLContext;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.common.ElectionType;
+import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 
@@ -27,72 +28,108 @@ final class Elections implements AutoCloseable {
 
     private final Replication kafka;
     private final Map<Integer, Node> brokers;
-    private final Optional<SSLContext> tls;
+    private final Login login;
     private final PrintStream out;
     private final Map<Integer, Connection> connections = new HashMap<>();
 
+    /** Why partitions got no leader, by their names. */
+    private final TreeMap<String, String> obstacles = new TreeMap<>();
+
     /** @param brokers those that run, by id */
-    Elections(Replication kafka, Map<Integer, Node> brokers, Optional<SSLContext> tls, PrintStream out) {
+    Elections(Replication kafka, Map<Integer, Node> brokers, Login login, PrintStream out) {
         this.kafka = kafka;
         this.brokers = brokers;
-        this.tls = tls;
+        this.login = login;
         this.out = out;
     }
 
-    void hold(List<Partition> partitions) throws IOException, ExecutionException, InterruptedException {
-        for (int from = 0; from < partitions.size(); from += PARTITIONS_AT_ONCE) {
-            holdAtOnce(partitions.subList(from, Math.min(partitions.size(), from + PARTITIONS_AT_ONCE)));
+    /** Elects leaders where it can. Returns one of the other partitions, with the reason why it got no leader. */
+    Optional<String> hold(List<Partition> partitions) throws IOException, ExecutionException, InterruptedException {
+        Set<TopicPartition> moving = kafka.moves().keySet();
+        for (List<Partition> part : Replication.inParts(partitions, PARTITIONS_AT_ONCE)) {
+            holdAtOnce(part, moving);
         }
+        return Optional.ofNullable(obstacles.firstEntry()).map(first -> first.getKey() + ". " + first.getValue());
     }
 
-    private void holdAtOnce(List<Partition> partitions) throws IOException, ExecutionException, InterruptedException {
+    private void holdAtOnce(List<Partition> partitions, Set<TopicPartition> moving)
+            throws IOException, ExecutionException, InterruptedException {
         Map<TopicPartition, Integer> leaders = new HashMap<>();
         Map<TopicPartition, Optional<NewPartitionReassignment>> reordered = new HashMap<>();
         Map<TopicPartition, Optional<NewPartitionReassignment>> original = new HashMap<>();
         for (Partition partition : partitions) {
+            TopicPartition name = partition.name();
             List<Integer> running =
                     partition.replicas().stream().filter(brokers::containsKey).toList();
-            Integer longest = longest(partition.name(), running);
-            leaders.put(partition.name(), longest);
-            if (!longest.equals(running.get(0))) {
+            if (running.size() > 1 && login.needsPassword()) {
+                obstacles.put(name.toString(), "It cannot compare the replicas while brokers log in with passwords");
+                continue;
+            }
+            Integer longest = running.size() == 1 ? running.get(0) : longest(name, running);
+            if (longest.equals(running.get(0))) {
+                leaders.put(name, longest);
+            } else if (moving.contains(name)) {
+                cannotPrefer(name, longest, "that would end a reassignment");
+            } else {
                 List<Integer> order = new ArrayList<>(partition.replicas());
                 order.remove(longest);
                 order.add(0, longest);
-                reordered.put(partition.name(), Optional.of(new NewPartitionReassignment(order)));
-                original.put(partition.name(), Optional.of(new NewPartitionReassignment(partition.replicas())));
+                leaders.put(name, longest);
+                reordered.put(name, Optional.of(new NewPartitionReassignment(order)));
+                original.put(name, Optional.of(new NewPartitionReassignment(partition.replicas())));
             }
         }
-        kafka.admin().alterPartitionReassignments(reordered).all().get();
-        Map<TopicPartition, Optional<Throwable>> results = kafka.admin()
-                .electLeaders(ElectionType.UNCLEAN, Set.copyOf(leaders.keySet()))
-                .partitions()
-                .get();
-        kafka.admin().alterPartitionReassignments(original).all().get();
-        results.forEach((partition, failure) -> {
-            if (failure.isEmpty()) {
-                out.println("Broker " + leaders.get(partition) + " now leads " + partition
-                        + ", because it has the longest remaining log.");
+        try {
+            for (Map.Entry<TopicPartition, KafkaFuture<Void>> answer : kafka.admin()
+                    .alterPartitionReassignments(reordered)
+                    .values()
+                    .entrySet()) {
+                try {
+                    answer.getValue().get();
+                } catch (ExecutionException refused) {
+                    // Kafka refuses any list of replicas that includes a cordoned broker.
+                    cannotPrefer(answer.getKey(), leaders.remove(answer.getKey()), Replication.reason(refused));
+                    original.remove(answer.getKey());
+                }
             }
-        });
+            elect(leaders);
+        } finally {
+            kafka.admin().alterPartitionReassignments(original).all().get();
+        }
     }
 
+    private void cannotPrefer(TopicPartition partition, int longest, String reason) {
+        obstacles.put(
+                partition.toString(),
+                "Broker " + longest + " has the longest log, but cannot become the first replica (" + reason + ")");
+    }
+
+    private void elect(Map<TopicPartition, Integer> leaders) throws ExecutionException, InterruptedException {
+        kafka.admin()
+                .electLeaders(ElectionType.UNCLEAN, Set.copyOf(leaders.keySet()))
+                .partitions()
+                .get()
+                .forEach((partition, failure) -> {
+                    if (failure.isEmpty()) {
+                        out.println("Broker " + leaders.get(partition) + " now leads " + partition
+                                + ", because it has the longest remaining log.");
+                    }
+                });
+    }
+
+    /** Of replicas with equal logs, returns the first. */
     private Integer longest(TopicPartition partition, List<Integer> running) throws IOException {
-        Integer longest = running.get(0);
-        for (Integer other : running.subList(1, running.size())) {
-            if (connection(other)
-                            .logEnd(partition)
-                            .compareTo(connection(longest).logEnd(partition))
-                    > 0) {
-                longest = other;
-            }
+        TreeMap<Connection.LogEnd, Integer> byEnd = new TreeMap<>();
+        for (Integer broker : running) {
+            byEnd.putIfAbsent(connection(broker).logEnd(partition), broker);
         }
-        return longest;
+        return byEnd.lastEntry().getValue();
     }
 
     private Connection connection(int id) throws IOException {
         if (!connections.containsKey(id)) {
             Node broker = brokers.get(id);
-            connections.put(id, Connection.open(broker.host() + ":" + broker.port(), tls, TIMEOUT_MILLIS));
+            connections.put(id, Connection.open(broker.host() + ":" + broker.port(), login.tls(), TIMEOUT_MILLIS));
         }
         return connections.get(id);
     }

@@ -3,7 +3,6 @@ package io.github.kafkak8s.node;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -12,11 +11,9 @@ import java.util.TreeSet;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import javax.net.ssl.SSLContext;
 import org.apache.kafka.clients.admin.QuorumInfo;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.Node;
-import org.apache.kafka.common.TopicPartition;
 
 /**
  * Keeps Kafka from starting on an empty disk while that could destroy the data of other nodes. Kafka treats a node as the same node
@@ -32,12 +29,14 @@ final class EmptyDisk {
 
     private final LocalNode node;
     private final Login login;
-    private final Optional<SSLContext> tls;
     private final List<String> brokers;
     private final Optional<Long> controllerPid;
     private final PrintStream out;
     private final Voters voters;
     private final Greeting own;
+    /** The brokers whose data a person has given up. */
+    private final Set<Integer> lost = new TreeSet<>();
+
     private String printed = "";
 
     /**
@@ -47,7 +46,6 @@ final class EmptyDisk {
     EmptyDisk(LocalNode node, Login login, List<String> brokers, Optional<Long> controllerPid, PrintStream out) {
         this.node = node;
         this.login = login;
-        this.tls = login.tls();
         this.brokers = brokers;
         this.controllerPid = controllerPid;
         this.out = out;
@@ -62,7 +60,7 @@ final class EmptyDisk {
      */
     int await(int port) throws IOException, InterruptedException {
         boolean asVoter = node.isEmptyVoter() && controllerPid.isEmpty();
-        try (Peers peers = new Peers(own, tls)) {
+        try (Peers peers = new Peers(own, login.tls())) {
             if (asVoter) {
                 peers.listen(Connection.port(voters.addresses().get(own.id())));
             }
@@ -112,8 +110,8 @@ final class EmptyDisk {
 
     private boolean mustVote(List<String> absent) throws IOException {
         return absent.isEmpty()
-                ? isOverridden("the other controllers to elect a leader", "To vote anyway, which can lose all topics")
-                : isOverridden(pods(absent) + ", which may have metadata that no other controller has", IF_LOST);
+                ? askForOverride("the other controllers to elect a leader", "To vote anyway, which can lose all topics")
+                : askForOverride(pods(absent) + ", which may have metadata that no other controller has", IF_LOST);
     }
 
     private int controllerFirst() throws IOException {
@@ -180,9 +178,13 @@ final class EmptyDisk {
     /** Kafka elects only a replica that was in sync last. So a partition is safe when it has a leader, and this broker is not in sync. */
     private Optional<Integer> afterOtherLeaders(Replication kafka, Map<Integer, Greeting> recent)
             throws IOException, ExecutionException, InterruptedException {
-        Set<Integer> empty = recent.values().stream()
-                .filter(other -> !other.hasPartitions())
-                .map(Greeting::id)
+        Map<Integer, Node> running = kafka.admin().describeCluster().nodes().get().stream()
+                .collect(Collectors.toMap(Node::id, broker -> broker));
+        Set<Integer> empty = Stream.concat(
+                        recent.values().stream()
+                                .filter(other -> !other.hasPartitions())
+                                .map(Greeting::id),
+                        lost.stream().filter(id -> !running.containsKey(id)))
                 .collect(Collectors.toSet());
         List<Partition> atRisk = kafka.partitions(one -> one.replicas().contains(own.id())
                 && (!one.hasLeader() || one.inSync().contains(own.id()))
@@ -191,53 +193,34 @@ final class EmptyDisk {
         if (atRisk.isEmpty()) {
             return start("it cannot become the leader of a partition that another broker has");
         }
-        Map<Integer, Node> running = kafka.admin().describeCluster().nodes().get().stream()
-                .collect(Collectors.toMap(Node::id, broker -> broker));
         // Kafka notices within seconds that this broker is gone. Until then, it cannot elect another leader.
         if (running.containsKey(own.id())) {
-            return waitFor("Kafka to notice that it has stopped.");
+            return reportWait("Kafka to notice that it has stopped.");
         }
-        Set<TopicPartition> moving = kafka.moves().keySet();
-        Set<Integer> absent = new TreeSet<>();
-        List<Partition> electable = new ArrayList<>();
-        List<Partition> incomplete = new ArrayList<>();
-        List<Partition> undecided = new ArrayList<>();
-        for (Partition partition :
-                atRisk.stream().filter(one -> !one.hasLeader()).toList()) {
-            List<Integer> holders = holders(partition, empty);
-            if (!running.keySet().containsAll(holders)) {
-                holders.stream().filter(id -> !running.containsKey(id)).forEach(absent::add);
-                incomplete.add(partition);
-            } else if (holders.size() > 1 && (login.needsPassword() || moving.contains(partition.name()))) {
-                // Connection cannot log in, and another order of the replicas would end a reassignment.
-                undecided.add(partition);
-            } else {
-                electable.add(partition);
-            }
-        }
-        if (electable.isEmpty() && undecided.isEmpty() && !incomplete.isEmpty()) {
-            if (!isOverridden(
+        Map<Boolean, List<Partition>> haveAllHolders = atRisk.stream()
+                .filter(one -> !one.hasLeader())
+                .collect(Collectors.partitioningBy(one -> running.keySet().containsAll(holders(one, empty))));
+        List<Partition> incomplete = haveAllHolders.get(false);
+        if (haveAllHolders.get(true).isEmpty() && !incomplete.isEmpty()) {
+            Set<Integer> absent = new TreeSet<>();
+            incomplete.forEach(one -> absent.addAll(holders(one, empty)));
+            absent.removeAll(running.keySet());
+            if (askForOverride(
                     "the brokers " + absent + ", which may have the newest records of " + Partition.some(incomplete),
                     IF_LOST)) {
-                return Optional.empty();
+                lost.addAll(absent);
             }
-            incomplete.stream()
-                    .filter(one -> one.replicas().stream().anyMatch(running::containsKey))
-                    .forEach(electable::add);
-            if (electable.isEmpty() && incomplete.size() == atRisk.size()) {
-                return start("no running broker has its partitions without a leader");
-            }
+            return Optional.empty();
         }
-        if (electable.isEmpty() && !undecided.isEmpty()) {
-            return waitUnlessOverridden(
-                    "a leader for " + Partition.some(undecided) + ". It cannot compare the replicas. In another broker,"
-                            + " run kafka-leader-election.sh --election-type unclean, which elects the first running replica",
-                    ANYWAY);
+        try (Elections elections = new Elections(kafka, running, login, out)) {
+            Optional<String> obstacle = elections.hold(haveAllHolders.get(true));
+            return obstacle.isPresent()
+                    ? waitUnlessOverridden(
+                            "a leader for " + obstacle.get() + ". Another broker can run kafka-leader-election.sh"
+                                    + " --election-type unclean, which elects the first running replica",
+                            ANYWAY)
+                    : reportWait("new leaders of its partitions.");
         }
-        try (Elections elections = new Elections(kafka, running, tls, out)) {
-            elections.hold(electable);
-        }
-        return waitFor("new leaders of its partitions.");
     }
 
     /** The other brokers that may have records of a partition. */
@@ -263,7 +246,7 @@ final class EmptyDisk {
     }
 
     private Optional<Integer> waitUnlessOverridden(String reason, String condition) throws IOException {
-        return isOverridden(reason, condition) ? start("somebody has created start-empty") : Optional.empty();
+        return askForOverride(reason, condition) ? start("somebody has created start-empty") : Optional.empty();
     }
 
     /**
@@ -271,13 +254,13 @@ final class EmptyDisk {
      *
      * @param condition says when a person should override the wait, or what that costs
      */
-    private boolean isOverridden(String reason, String condition) throws IOException {
-        waitFor(reason + ". " + condition + ", run in this pod: touch " + node.runFile("start-empty"));
+    private boolean askForOverride(String reason, String condition) throws IOException {
+        reportWait(reason + ". " + condition + ", run in this pod: touch " + node.runFile("start-empty"));
         return Files.exists(node.runFile("start-empty"));
     }
 
     /** Logs each reason once. The readiness probe prints the file, which puts the reason into the pod's events. */
-    private Optional<Integer> waitFor(String reason) throws IOException {
+    private Optional<Integer> reportWait(String reason) throws IOException {
         String line = "This pod has an empty disk, and waits for " + reason;
         if (!line.equals(printed)) {
             // An override of another reason, or of an earlier start, must not count.

@@ -15,6 +15,7 @@ import org.apache.kafka.common.security.ssl.DefaultSslEngineFactory;
 /** The settings with which a pod connects to Kafka as the cluster itself. They are those of Kafka's tools in that pod. */
 final class Login {
     private final Properties settings;
+    private Optional<SSLContext> tls = Optional.empty();
 
     private Login(Properties settings) {
         this.settings = settings;
@@ -46,12 +47,12 @@ final class Login {
 
     /** The cluster's certificate and CA, if connections are encrypted. */
     Optional<SSLContext> tls() {
-        if (!protocol().endsWith("SSL")) {
-            return Optional.empty();
+        if (tls.isEmpty() && protocol().endsWith("SSL")) {
+            DefaultSslEngineFactory factory = new DefaultSslEngineFactory();
+            factory.configure(new AdminClientConfig(settings).values());
+            tls = Optional.of(factory.sslContext());
         }
-        DefaultSslEngineFactory factory = new DefaultSslEngineFactory();
-        factory.configure(new AdminClientConfig(settings).values());
-        return Optional.of(factory.sslContext());
+        return tls;
     }
 
     boolean needsPassword() {

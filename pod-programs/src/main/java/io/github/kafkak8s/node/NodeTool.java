@@ -51,7 +51,7 @@ public final class NodeTool {
         int id = Integer.parseInt(options.get("--id"));
         List<String> others = Stream.of(options.getOrDefault("--peers", "").split("\\s+", -1))
                 .filter(host -> !host.isEmpty())
-                .map(host -> host + address.substring(address.lastIndexOf(':')))
+                .map(host -> host.contains(":") ? host : host + address.substring(address.lastIndexOf(':')))
                 .filter(other -> !other.equals(address))
                 .toList();
         String command = arguments.get(0);

@@ -58,13 +58,18 @@ record Replication(Admin admin) implements AutoCloseable {
         QuorumInfo quorum = quorum();
         for (QuorumInfo.ReplicaState voter : quorum.voters()) {
             if (voter.replicaId() == controller) {
-                long lag = quorum.highWatermark() - voter.logEndOffset();
-                return voter.logEndOffset() >= 0 && lag < MOST_LAG
-                        ? Optional.empty()
-                        : Optional.of("not yet in the quorum: " + lag + " records behind");
+                return lag(quorum.highWatermark(), voter.logEndOffset());
             }
         }
         return Optional.of("not yet in the quorum: its voters do not include " + controller);
+    }
+
+    /** @param logEnd negative if the leader has not heard from the voter */
+    static Optional<String> lag(long highWatermark, long logEnd) {
+        long lag = highWatermark - Math.max(0, logEnd);
+        return logEnd >= 0 && lag < MOST_LAG
+                ? Optional.empty()
+                : Optional.of("not yet in the quorum: " + lag + " records behind");
     }
 
     /** Only the leader of the quorum answers this. */
@@ -82,8 +87,7 @@ record Replication(Admin admin) implements AutoCloseable {
                 .names()
                 .get());
         List<Partition> found = new ArrayList<>();
-        for (int from = 0; from < topics.size(); from += TOPICS_AT_ONCE) {
-            List<String> part = topics.subList(from, Math.min(topics.size(), from + TOPICS_AT_ONCE));
+        for (List<String> part : inParts(topics, TOPICS_AT_ONCE)) {
             for (KafkaFuture<TopicDescription> answer :
                     admin.describeTopics(part).topicNameValues().values()) {
                 try {
@@ -101,6 +105,14 @@ record Replication(Admin admin) implements AutoCloseable {
             }
         }
         return found;
+    }
+
+    static <T> List<List<T>> inParts(List<T> all, int size) {
+        List<List<T>> parts = new ArrayList<>();
+        for (int from = 0; from < all.size(); from += size) {
+            parts.add(all.subList(from, Math.min(all.size(), from + size)));
+        }
+        return parts;
     }
 
     /** The first line of the innermost message. */

@@ -27,7 +27,7 @@ final class KafkaNode implements Node {
 
     private final String name;
     private final Map<String, String> settings;
-    private final Object server;
+    private Object server;
 
     private KafkaNode(String name, Map<String, String> settings) {
         this.name = name;
@@ -84,6 +84,12 @@ final class KafkaNode implements Node {
     public void stop() {
         Reflection.call(server, "shutdown");
         Reflection.call(server, "awaitShutdown");
+    }
+
+    /** Starts a node that has stopped, with the same disk. */
+    void startAgain() {
+        server = KafkaServers.of(settings);
+        start();
     }
 
     String setting(String key) {

@@ -86,6 +86,13 @@ final class PlacedReplicas implements AutoCloseable {
         }
     }
 
+    void liftCordon(int broker) throws ExecutionException, InterruptedException {
+        AlterConfigOp none = new AlterConfigOp(new ConfigEntry(CORDONED, ""), AlterConfigOp.OpType.DELETE);
+        admin.incrementalAlterConfigs(Map.of(broker(broker), List.of(none)))
+                .all()
+                .get();
+    }
+
     boolean isCordoned(int broker) throws ExecutionException, InterruptedException {
         ConfigEntry entry = admin.describeConfigs(List.of(broker(broker)))
                 .all()
