@@ -1,5 +1,6 @@
 package io.github.kafkak8s.scripts;
 
+import io.github.kafkak8s.config.NoRestart;
 import io.github.kafkak8s.layout.PodPaths;
 import io.github.kafkak8s.layout.PodSet;
 import io.github.kafkak8s.text.TextFile;
@@ -26,6 +27,7 @@ public final class GuardScript {
                         "LAST_GOOD",
                         part("guard-last-good.sh")
                                 .with("IN_SYNC", SyncScripts.IN_SYNC)
+                                .with("NO_RESTART", NoRestart.MARK)
                                 .text())
                 .with(
                         "EMPTY_DISK",

@@ -1,13 +1,17 @@
 #@ A part of guard.sh.
 # A node with an empty disk waits until it cannot become a leader for data that only other nodes have.
 await_others() {
-  formatted=yes empty=
-  for dir in $all_dirs; do
-    # Kafka writes these files at its first start. The marker stays until the pod is ready, also after a crash.
-    if ! exists "$dir"/*-checkpoint "$dir"/__cluster_metadata-0/*.log; then { mkdir -p "$dir" && touch "$dir/catching-up"; } 2>/dev/null || true; fi
-    [ ! -e "$dir/catching-up" ] || empty=yes
-  done
-  [ -n "$empty" ] || return 0
+  # Kafka writes these files at its first start. A marker stays until the pod is ready, also after a crash.
+  roles=$(setting 'process[.]roles')
+  case $roles in *controller*) exists "$metadata_dir"/__cluster_metadata-0/*.log || mark "$metadata_dir" ;; esac
+  if [ "$roles" != controller ]; then
+    for dir in $(echo "$log_dirs" | tr , ' '); do exists "$dir"/*-checkpoint || mark "$dir"; done
+  fi
+  for dir in $all_dirs; do if [ -e "$dir/catching-up" ]; then wait_as_empty; break; fi; done
+  started=$(seconds)
+}
+mark() { { mkdir -p "$1" && touch "$1/catching-up"; } 2>/dev/null || true; }
+wait_as_empty() {
   await && return 0
   # The other controllers need this node's vote, but its broker must not start yet.
   [ $? -eq 10 ] || exit 1

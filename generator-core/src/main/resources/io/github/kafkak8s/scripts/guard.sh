@@ -22,6 +22,9 @@ before_format() {
 # Once after each start, when the pod is ready. A full or broken disk must not make the pod unready.
 remember() {
   [ ! -f @RUN_DIR@/remembered ] || return 0
-  for dir in $all_dirs; do rm -f "$dir/catching-up"; done 2>/dev/null
-  { rendered >"$good.new" && mv "$good.new" "$good" && touch @RUN_DIR@/remembered; } 2>/dev/null || true
+  saved=yes
+  for dir in $all_dirs; do rm -f "$dir/catching-up" || saved=; done 2>/dev/null
+#@ The old file goes first. If the disk is full, the pod must not keep settings from before the last good ones.
+  { [ "$(rendered)" = "$(cat "$good")" ] || { rm -f "$good" && rendered >"$good.new" && mv "$good.new" "$good"; }; } 2>/dev/null || saved=
+  [ -z "$saved" ] || touch @RUN_DIR@/remembered
 }

@@ -23,6 +23,8 @@ fi
 #@ The startup probe also passes behind a mesh's proxy, or while the pod waits with an empty disk.
 answers localhost || { echo "Kafka does not answer yet"; exit 1; }
 if ! answer=$(timeout 50 @ASK_IN_SYNC@ 2>&1); then
+#@ The JVM reports JAVA_TOOL_OPTIONS first, and kubectl shows only the first line of an event.
+  answer=$(echo "$answer" | sed '/^Picked up /d')
   echo "${answer:-Kafka does not answer within 50 seconds}" | head -n 3
   exit 1
 fi

@@ -2,20 +2,27 @@ package io.github.kafkak8s.products;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.kafkak8s.config.NoRestart;
 import io.github.kafkak8s.model.Brokers;
 import io.github.kafkak8s.model.KRaft;
 import io.github.kafkak8s.model.KafkaCluster;
 import io.github.kafkak8s.model.listener.Listener;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** start.sh and ready.sh with guard.sh, and with programs in place of Kafka and node.jar. The end-to-end tests use the real ones. */
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
@@ -26,6 +33,8 @@ class GuardScriptTest {
     private static final KafkaCluster DEDICATED = GOOD.coordination(KRaft.dedicated(3));
     private static final String FELL_BACK =
             "Kafka has failed with new values of metric.reporters, and runs with its last good settings.";
+
+    private static final String FAILS_AFTER_A_MINUTE = "now=$(date); echo $((now + 60)) >ROOT/clock; exit 1";
 
     /** As Kafka 4.4 writes the file. */
     private static final String QUORUM_STATE = """
@@ -48,6 +57,8 @@ class GuardScriptTest {
         shell.program("kafka-run-class.sh", "echo $2 >>ROOT/calls");
         shell.program("kafka-server-start.sh", "echo kafka >>ROOT/calls; ! grep -q Missing \"$1\"");
         shell.program("bash", "[ ! -e ROOT/no-quorum ]");
+        shell.program("date", "cat ROOT/clock");
+        Files.writeString(root.resolve("clock"), "0");
         shell.program("timeout", "shift; exec \"$@\"");
     }
 
@@ -118,17 +129,49 @@ class GuardScriptTest {
         assertThat(outcome(shell.start(DEDICATED, "start.sh", "c-broker-1", "ACCEPTED_VOTERS", "0,1,2"))
                         .exitCode())
                 .isEqualTo(1);
-        assertThat(outcome(shell.start(DEDICATED, "start.sh", "c-broker-1", "ACCEPTED_VOTERS", "1000,1001,1002"))
+        assertThat(outcome(shell.start(DEDICATED, "start.sh", "c-broker-1", "ACCEPTED_VOTERS", "1002, 1000, 1001 "))
                         .exitCode())
                 .isZero();
     }
 
     @Test
-    void aDynamicQuorumMayGetOtherVoters() throws IOException, InterruptedException {
+    void aDynamicQuorumMayGetMoreVotersButNotAllNewOnes() throws IOException, InterruptedException {
+        KafkaCluster dynamic = GOOD.coordination(KRaft.dedicated(5).dynamicQuorum());
         use();
+        assertThat(start(dynamic).output()).contains("belongs to the controllers 0,1,2,");
 
-        assertThat(start(GOOD.coordination(KRaft.dedicated(5).dynamicQuorum())).exitCode())
-                .isZero();
+        Files.writeString(
+                logs.resolve("__cluster_metadata-0/quorum-state"), QUORUM_STATE.replace("voterId\":", "voterId\":100"));
+        assertThat(start(dynamic).exitCode()).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"__cluster_metadata-0/0.log", "recovery-point-offset-checkpoint"})
+    void aCombinedNodeThatLostItsMetadataOrItsPartitionsWaits(String lost) throws IOException, InterruptedException {
+        use();
+        Files.delete(logs.resolve(lost));
+
+        start(GOOD);
+
+        assertThat(calls()).containsExactly("format", "await", "kafka");
+    }
+
+    @Test
+    void aDedicatedControllerNeedsNoPartitions() throws IOException, InterruptedException {
+        Files.createFile(
+                Files.createDirectories(logs.resolve("__cluster_metadata-0")).resolve("0.log"));
+
+        outcome(shell.start(DEDICATED, "start.sh", "c-controller-0"));
+
+        assertThat(calls()).containsExactly("format", "kafka");
+    }
+
+    @Test
+    void theProbeNamesItsReasonInItsFirstLine() throws IOException, InterruptedException {
+        start(GOOD);
+        shell.program("kafka-run-class.sh", "echo 'Picked up JAVA_TOOL_OPTIONS: -Da=b' >&2; echo behind; exit 1");
+
+        assertThat(run(GOOD, "ready.sh")).isEqualTo(new Outcome(1, "behind"));
     }
 
     @Test
@@ -159,10 +202,72 @@ class GuardScriptTest {
         runWell();
         shell.program("kafka-server-start.sh", "exit 137");
         start(BAD);
-        shell.program("kafka-server-start.sh", "exit 1");
+        shell.program("kafka-server-start.sh", FAILS_AFTER_A_MINUTE);
         Files.createFile(root.resolve("no-quorum"));
 
         assertThat(List.of(start(BAD), start(BAD))).containsOnly(new Outcome(1, ""));
+    }
+
+    @Test
+    void votersThatAllFailEarlyFallBack() throws IOException, InterruptedException {
+        runWell();
+        Files.createFile(root.resolve("no-quorum"));
+        start(BAD);
+
+        assertThat(start(BAD).output()).startsWith(FELL_BACK);
+    }
+
+    @Test
+    void aProxyThatClosesTheConnectionIsNoQuorum() throws IOException, InterruptedException {
+        runWell();
+        shell.program("kafka-server-start.sh", FAILS_AFTER_A_MINUTE);
+        try (ServerSocket port = new ServerSocket(0, 10, InetAddress.getLoopbackAddress())) {
+            // Only the question about the quorum has an address as its argument. It gets the real bash, and a long time
+            // to see the end.
+            shell.program(
+                    "bash",
+                    "[ $# -eq 4 ] && PATH=${PATH#*:} exec bash -c \"$(echo \"$2\" | sed 's/-t 2/-t 600/')\" - 127.0.0.1/"
+                            + port.getLocalPort());
+            Thread proxy = new Thread(() -> closeConnections(port));
+            proxy.start();
+
+            assertThat(List.of(start(BAD), start(BAD))).containsOnly(new Outcome(1, ""));
+        }
+    }
+
+    @Test
+    void linesThatCameWithoutARestartDoNotPreventTheFallback() throws IOException, InterruptedException {
+        runWell();
+        Files.writeString(
+                logs.resolve("last-good.properties"),
+                NoRestart.MARK + "\nlistener.name.client.ssl.allow.dn.changes=true\n",
+                StandardOpenOption.APPEND);
+        start(BAD);
+
+        assertThat(start(BAD).output()).startsWith(FELL_BACK);
+    }
+
+    @Test
+    void settingsThatCannotBeKeptStillReplaceOlderOnes() throws IOException, InterruptedException {
+        runWell();
+        Files.createDirectory(logs.resolve("last-good.properties.new"));
+        KafkaCluster newer = GOOD.brokers(Brokers.of(3).config(c -> c.set("num.io.threads", "9")));
+        start(newer);
+
+        ready(newer);
+
+        assertThat(logs.resolve("last-good.properties")).doesNotExist();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"log.retention.hours,720", "log.cleanup.policy,compact", "min.insync.replicas,3"})
+    void settingsThatDecideAboutRecordsAreNeverUndone(String key, String value)
+            throws IOException, InterruptedException {
+        runWell();
+        KafkaCluster safer = BAD.brokers(BAD.brokers().config(c -> c.set(key, value)));
+        start(safer);
+
+        assertThat(start(safer).output()).contains(key, "never goes back over such settings");
     }
 
     @Test
@@ -187,6 +292,16 @@ class GuardScriptTest {
         assertThat(start(moved).output()).contains("never goes back over such settings");
     }
 
+    private static void closeConnections(ServerSocket port) {
+        try {
+            while (true) {
+                port.accept().close();
+            }
+        } catch (IOException closed) {
+            // The test has ended.
+        }
+    }
+
     private void runWell() throws IOException, InterruptedException {
         use();
         start(GOOD);
@@ -197,6 +312,7 @@ class GuardScriptTest {
     private void use() throws IOException {
         Files.writeString(
                 Files.createDirectories(logs.resolve("__cluster_metadata-0")).resolve("quorum-state"), QUORUM_STATE);
+        Files.writeString(logs.resolve("__cluster_metadata-0/0.log"), "");
         Files.writeString(logs.resolve("recovery-point-offset-checkpoint"), "");
     }
 
