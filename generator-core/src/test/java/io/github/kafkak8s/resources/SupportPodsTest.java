@@ -61,7 +61,7 @@ class SupportPodsTest {
                                 + VAULT + "\", \"false\").",
                         "brokers.annotation[" + java
                                 + "]: starts an agent in every JVM of the container, including the readiness probe, which"
-                                + " has only 64 MiB of heap. Mount the agent's jar instead, and add jvmOption(\"-javaagent:…\").");
+                                + " has only 160 MiB of heap. Mount the agent's jar instead, and add jvmOption(\"-javaagent:…\").");
     }
 
     @Test

@@ -30,7 +30,7 @@ final class AgentRules {
                             (key, value) -> problems.at(podSet.path() + ".annotation[" + key + "]")
                                     .adviseIf(
                                             podSet.isKafka() && key.matches(JAVA_AGENTS) && !value.equals("false"),
-                                            "starts an agent in every JVM of the container, including the readiness probe, which has only 64 MiB"
+                                            "starts an agent in every JVM of the container, including the readiness probe, which has only 160 MiB"
                                                     + " of heap. Mount the agent's jar instead, and add jvmOption(\"-javaagent:…\")."));
         }
     }

@@ -29,7 +29,7 @@ public final class HealthProbes {
                     new ProbeBuilder().withNewTcpSocket().withNewPort(port).endTcpSocket();
             container
                     .withStartupProbe(probe(connect, START_PERIOD, 5, starts))
-                    // Until the pod is in sync, the probe starts a JVM, which can be slow on a busy node.
+                    // The probe may start a JVM, which can be slow on a busy node.
                     .withReadinessProbe(probe(command(SyncScripts.command(SyncScripts.READY)), PERIOD, 60, 3));
         } else {
             container
