@@ -10,6 +10,8 @@ import io.github.kafkak8s.model.KafkaVersion;
 import io.github.kafkak8s.model.ZooKeeper;
 import io.github.kafkak8s.model.listener.Certificates;
 import io.github.kafkak8s.model.listener.Listener;
+import io.github.kafkak8s.model.storage.Storage;
+import io.github.kafkak8s.model.storage.Volume;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -128,13 +130,91 @@ class BadDayIT implements Recovering {
         cluster.broker(0).freeze();
         cluster.broker(1).loseDisk();
         cluster.broker(2).loseDisk();
-        cluster.broker(1).awaitWarningOrStart(WAITS);
-        cluster.broker(2).awaitWarningOrStart(WAITS);
-        List<EmptyPod> empty = List.of(EmptyPod.of(cluster.broker(1)), EmptyPod.of(cluster.broker(2)));
+        List<EmptyPod> empty = awaitEmpty(cluster.broker(1), cluster.broker(2));
         cluster.crash(0);
 
         cluster.checkRecovery(records);
         empty.forEach(EmptyPod::assertWaited);
+    }
+
+    @Test
+    @DisplayName("two of three combined pods with emptyDir are replaced while the third is frozen")
+    void twoEmptyDirs(Records records) {
+        KafkaCluster description = combined("two-empty-dirs");
+        install(description.brokers(description.brokers().storage(Storage.emptyDir())));
+
+        cluster.broker(1).freeze();
+        cluster.broker(2).freeze();
+        cluster.broker(0).freeze();
+        cluster.crash(1, 2);
+        List<EmptyPod> empty = awaitEmpty(cluster.broker(1), cluster.broker(2));
+        // An emptyDir survives the restart of its container.
+        cluster.broker(0).kill();
+
+        cluster.checkRecovery(records);
+        empty.forEach(EmptyPod::assertWaited);
+    }
+
+    @Test
+    @DisplayName("two of three dedicated controllers lose their disks while the third is frozen")
+    void twoControllers(Records records) {
+        install(combined("two-controllers").coordination(frugal(KRaft.dedicated(3))));
+
+        cluster.controller(1).freeze();
+        cluster.controller(2).freeze();
+        cluster.controller(0).freeze();
+        cluster.controller(1).loseDisk();
+        cluster.controller(2).loseDisk();
+        List<EmptyPod> empty = awaitEmpty(cluster.controller(1), cluster.controller(2));
+        TroubledBroker.crash(List.of(cluster.controller(0)));
+
+        cluster.checkRecovery(records);
+        empty.forEach(EmptyPod::assertWaited);
+    }
+
+    @Test
+    @DisplayName("with a dynamic quorum, a controller loses its disk, and then the last leader does")
+    void dynamicQuorum(Records records) {
+        install(combined("dynamic-quorum")
+                .coordination(frugal(KRaft.dedicated(3).dynamicQuorum())));
+        cluster.pods()
+                .run(
+                        cluster.broker(0).pod(),
+                        "/opt/kafka/bin/kafka-features.sh --bootstrap-server localhost:9091 upgrade --feature kraft.version=1");
+        cluster.controller(1).loseDisk();
+        cluster.awaitWhole();
+
+        // The quorum now needs the vote of the new disk.
+        cluster.controller(0).freeze();
+        failInTurn("data");
+        cluster.controller(0).thaw();
+        recoverFromLastLeader(records);
+    }
+
+    @Test
+    @DisplayName("with TLS, a broker whose request handlers hang becomes unready")
+    void hangingHandlers(Records records) {
+        KafkaCluster description = withTls(combined("hanging-handlers"));
+        install(description.brokers(description.brokers().config(c -> c.set("num.io.threads", "1"))));
+
+        cluster.broker(2).blockRequestHandler();
+        cluster.broker(2).awaitUnready();
+
+        assertThat(cluster.broker(2).shakesHands()).as("the JVM still runs").isTrue();
+        assertThat(cluster.broker(2).warnings()).contains("Kafka has not answered");
+        assertThat(cluster.broker(0).isReady()).as("a healthy broker is ready").isTrue();
+        cluster.broker(2).kill();
+        cluster.checkRecovery(records);
+    }
+
+    @Test
+    @DisplayName("the last leader loses one of its two disks")
+    void lastLeaderWithJbod(Records records) {
+        KafkaCluster description = dedicated("last-leader-jbod");
+        Volume disk = description.brokers().storage().volumes().get(0);
+        install(description.brokers(description.brokers().storage(Storage.jbod(disk, disk))));
+        failInTurn("data-1");
+        recoverFromLastLeader(records);
     }
 
     @Test
@@ -146,11 +226,7 @@ class BadDayIT implements Recovering {
     @Test
     @DisplayName("the last leader loses its disk, with TLS")
     void lastLeaderWithTls(Records records) {
-        loseLastLeader(
-                records,
-                dedicated("last-leader-tls")
-                        .security(s -> s.certificates(Certificates.generated()))
-                        .listeners(Listener.mutualTls("client", 9092)));
+        loseLastLeader(records, withTls(dedicated("last-leader-tls")));
     }
 
     @Test
@@ -167,18 +243,24 @@ class BadDayIT implements Recovering {
                 combined("last-leader-zk").version(KafkaVersion.V3_9_1).coordination(frugal(ZooKeeper.ensemble(1))));
     }
 
-    /** Only broker 1 keeps all records. Kafka itself would elect the empty broker 2, and an unclean election would choose broker 0. */
     private void loseLastLeader(Records records, KafkaCluster description) {
         install(description);
+        failInTurn("data");
+        recoverFromLastLeader(records);
+    }
 
+    /** Only broker 1 keeps all records. Kafka itself would elect the empty broker 2, and an unclean election would choose broker 0. */
+    private void failInTurn(String lostVolume) {
         cluster.broker(0).freeze();
         ledger.awaitIsr(1, 2);
         ledger.awaitWrites();
         cluster.broker(1).freeze();
         ledger.awaitIsr(2);
-        cluster.broker(2).loseDisk();
+        cluster.broker(2).loseDisk(lostVolume);
         cluster.broker(2).awaitWarningOrStart(WAITS);
+    }
 
+    private void recoverFromLastLeader(Records records) {
         // For a while, the only replica that runs is the one that lacks records.
         cluster.crash(0);
         cluster.broker(0).awaitStart();
@@ -187,6 +269,18 @@ class BadDayIT implements Recovering {
 
         cluster.checkRecovery(records);
         empty.assertWaited();
+    }
+
+    private static List<EmptyPod> awaitEmpty(TroubledBroker first, TroubledBroker second) {
+        first.awaitWarningOrStart(WAITS);
+        second.awaitWarningOrStart(WAITS);
+        return List.of(EmptyPod.of(first), EmptyPod.of(second));
+    }
+
+    private static KafkaCluster withTls(KafkaCluster description) {
+        return description
+                .security(s -> s.certificates(Certificates.generated()))
+                .listeners(Listener.mutualTls("client", 9092));
     }
 
     private static KafkaCluster dedicated(String name) {

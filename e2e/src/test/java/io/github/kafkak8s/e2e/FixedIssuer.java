@@ -20,7 +20,7 @@ final class FixedIssuer {
     static Tokens start(String namespace, Tokens tokens, String user) throws GeneralSecurityException {
         KeyPair pair = KeyPairGenerator.getInstance("RSA").generateKeyPair();
         RSAPublicKey key = (RSAPublicKey) pair.getPublic();
-        String claims = "{\"iss\":\"%s\",\"aud\":\"%s\",\"%s\":\"%s\",\"iat\":%d,\"exp\":%d}"
+        String claims = "{\"iss\":\"%s\",\"aud\":\"%s\",\"%s\":\"%s\",\"iat\":%s,\"exp\":%s}"
                 .formatted(
                         tokens.issuer(),
                         tokens.audience().get(0),

@@ -2,12 +2,16 @@ package io.github.kafkak8s.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.apps.StatefulSetBuilder;
+import io.fabric8.kubernetes.client.dsl.RollableScalableResource;
 import io.github.kafkak8s.e2e.pod.ManyTopics;
 import io.github.kafkak8s.model.Brokers;
 import io.github.kafkak8s.model.KafkaCluster;
 import io.github.kafkak8s.model.KafkaVersion;
 import io.github.kafkak8s.model.LogLevel;
 import io.github.kafkak8s.model.pod.Resources;
+import io.github.kafkak8s.model.storage.Storage;
 import io.github.kafkak8s.model.unit.Cpu;
 import io.github.kafkak8s.model.unit.Size;
 import java.io.IOException;
@@ -24,6 +28,8 @@ class ManyTopicsIT {
     private static final int TOPICS = 10_000;
     private static final String NAMESPACE = "kafka-k8s-e2e-many-topics";
     private static final String POD = "many-topics-broker-0";
+    private static final String POOL = "many-topics-broker-dead";
+    private static final String FIRST_PROBE = "rm /run/kafka/in-sync; /bin/sh /etc/kafka-k8s/ready.sh";
     private static final String SUCCESS = "exit code 0";
 
     private static final KafkaCluster DESCRIPTION = KafkaCluster.named("many-topics")
@@ -70,7 +76,7 @@ class ManyTopicsIT {
     void aRestartedBrokerBecomesReady(Records records) throws IOException {
         Kubernetes.get().createNamespace(NAMESPACE);
         cluster.apply(DESCRIPTION);
-        assertThat(PodProgram.start(KafkaClient.start(cluster), ManyTopics.class, Integer.toString(TOPICS))
+        assertThat(PodProgram.start(KafkaClient.start(cluster), ManyTopics.class, TOPICS + " 1 0")
                         .end())
                 .contains("created " + TOPICS);
         Waits.await("a folder for each topic", Duration.ofMinutes(5))
@@ -81,11 +87,47 @@ class ManyTopicsIT {
         records.took(started);
 
         assertThat(folders()).isEqualTo(TOPICS);
-        assertThat(measure("the first probe", "rm /run/kafka/in-sync; /bin/sh /etc/kafka-k8s/ready.sh"))
-                .contains(SUCCESS);
+        assertThat(measure("the first probe", FIRST_PROBE)).contains(SUCCESS);
         measure("kafka-topics.sh with 64 MiB of heap", describeTopics("64m"));
         assertThat(measure("kafka-topics.sh with 512 MiB of heap", describeTopics("512m")))
                 .contains(SUCCESS);
+    }
+
+    /** The partitions lie on two brokers that have died, so they cost no files. Kafka takes those brokers for running for an hour. */
+    @Test
+    @DisplayName("the probe and the wait of an empty disk hold with 50,000 partitions")
+    void fiftyThousandPartitions(Records records) throws IOException {
+        Kubernetes.get().createNamespace(NAMESPACE);
+        cluster.apply(DESCRIPTION
+                .brokers(DESCRIPTION.brokers().config(c -> c.set("broker.session.timeout.ms", "3600000")))
+                .brokerPool(
+                        "dead",
+                        TroubledCluster.frugal(Brokers.of(2)).firstNodeId(100).storage(Storage.emptyDir())));
+        RollableScalableResource<StatefulSet> pool = Kubernetes.get()
+                .client()
+                .apps()
+                .statefulSets()
+                .inNamespace(NAMESPACE)
+                .withName(POOL);
+        List<TroubledBroker> dead =
+                List.of(new TroubledBroker(cluster, POOL + "-0"), new TroubledBroker(cluster, POOL + "-1"));
+        dead.forEach(TroubledBroker::freeze);
+        pool.edit(set ->
+                new StatefulSetBuilder(set).editSpec().withReplicas(0).endSpec().build());
+        dead.forEach(TroubledBroker::awaitUnready);
+        dead.forEach(TroubledBroker::kill);
+        assertThat(PodProgram.start(KafkaClient.start(cluster), ManyTopics.class, TOPICS + " 5 100 101")
+                        .end())
+                .contains("created " + TOPICS);
+
+        assertThat(measure("the first probe, 50,000 partitions", FIRST_PROBE)).contains(SUCCESS);
+
+        // This broker is in sync for all partitions, so its program keeps them all in memory.
+        long started = System.nanoTime();
+        pool.edit(set ->
+                new StatefulSetBuilder(set).editSpec().withReplicas(1).endSpec().build());
+        dead.get(0).awaitProbe("waits for Kafka to notice that it has stopped");
+        records.took(started);
     }
 
     private int folders() {

@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The faults that a broker's pod can suffer, and what the pod then reports. No fault waits until Kafka has recovered.
+ * The faults that a Kafka pod can suffer, and what the pod then reports. No fault waits until Kafka has recovered.
  *
  * @param cluster the cluster of the pod
  * @param pod the name of the pod
@@ -58,11 +58,41 @@ record TroubledBroker(KafkaPods cluster, String pod) {
 
     /** Ends the pod without a clean shutdown, and waits for its successor, which gets an empty volume. */
     void loseDisk() {
-        print("lose the disk of");
-        String before = uid(claim());
-        claim().delete();
+        loseDisk("data");
+    }
+
+    /** Loses one of the pod's volumes, by the name of its claim template. */
+    void loseDisk(String volume) {
+        print("lose the disk " + volume + " of");
+        String before = uid(claim(volume));
+        claim(volume).delete();
         crash(List.of(this));
-        awaitOther("claim", claim(), before);
+        awaitOther("claim", claim(volume), before);
+    }
+
+    /**
+     * Blocks the only request handler of a broker with TLS, while its network threads keep running. The handler opens a trust store that
+     * is a named pipe without a writer.
+     */
+    void blockRequestHandler() {
+        print("block the request handler of");
+        cluster.run(pod, """
+                . /etc/kafka-k8s/functions.sh
+                mkfifo /run/kafka/pipe
+                /opt/kafka/bin/kafka-configs.sh --bootstrap-server "$host:9191" --command-config /etc/kafka-k8s/admin.properties \\
+                  --alter --entity-type brokers --entity-name "$id" \\
+                  --add-config listener.name.client.ssl.truststore.location=/run/kafka/pipe >/dev/null 2>&1 &
+                """);
+    }
+
+    /** Whether the broker's network threads answer the start of a TLS handshake. */
+    boolean shakesHands() {
+        return cluster.run(pod, ". /etc/kafka-k8s/functions.sh; ! answers localhost || echo yes")
+                .contains("yes");
+    }
+
+    void awaitUnready() {
+        await("loss of readiness", () -> !isReady());
     }
 
     /** Ends pods without a clean shutdown, as a power cut does, and waits for their successors. */
@@ -154,12 +184,12 @@ record TroubledBroker(KafkaPods cluster, String pod) {
         }
     }
 
-    private Resource<PersistentVolumeClaim> claim() {
+    private Resource<PersistentVolumeClaim> claim(String volume) {
         return Kubernetes.get()
                 .client()
                 .persistentVolumeClaims()
                 .inNamespace(cluster.namespace())
-                .withName("data-" + pod);
+                .withName(volume + "-" + pod);
     }
 
     private void awaitOther(String kind, Resource<? extends HasMetadata> object, String before) {

@@ -104,6 +104,11 @@ final class TroubledCluster {
         return new TroubledBroker(pods, Layout.of(first).brokers().pod(id));
     }
 
+    /** A dedicated controller, by its ordinal. */
+    TroubledBroker controller(int ordinal) {
+        return new TroubledBroker(pods, pods.coordination().getMetadata().getName() + "-" + ordinal);
+    }
+
     /** Ends the pods of these brokers without a clean shutdown, and waits for their successors. */
     void crash(int... ids) {
         TroubledBroker.crash(IntStream.of(ids).mapToObj(this::broker).toList());
