@@ -1,7 +1,7 @@
 {{ include "kafka-k8s.fast.values" . -}}
 {{- /* Renders nothing, but stops Helm with all problems. */}}
-{{- define "kafka-k8s.fast.digest" }}5f143515c50f{{ end }}
-{{- if ne (include "kafka-k8s.fast.digest" .) "5f143515c50f" }}
+{{- define "kafka-k8s.fast.digest" }}d864eee55ffe{{ end }}
+{{- if ne (include "kafka-k8s.fast.digest" .) "d864eee55ffe" }}
 {{- fail "1 problem(s)\n  chart fast: the umbrella chart contains a different chart with the same name, and Helm would mix up their templates. Rename one of the two descriptions. To keep the name of a running cluster, set fullnameOverride." }}
 {{- end }}
 {{- $problems := include "kafka-k8s.fast.problems" . | replace "\r" "" | splitList "\n" | compact | concat .foreignProblems }}

@@ -271,9 +271,10 @@ check_voters() {
   noted=$(tr '{}' '\n\n' 2>/dev/null <"$metadata_dir/__cluster_metadata-0/quorum-state" | sed -n 's/^"voterId":\([0-9]*\)$/\1/p' | sorted)
   named=$(setting 'controller[.]quorum[.]voters' | tr , '\n' | cut -d@ -f1 | sorted)
   case $noted in "" | "$named") return 0 ;; esac
-  [ "${ACCEPTED_VOTERS:-}" != "$named" ] || return 0
+  [ "$(echo "${ACCEPTED_VOTERS:-}" | tr -cs 0-9 '\n' | sed '/^$/d' | sorted)" != "$named" ] || return 0
   refusal="The data of $POD_NAME belongs to the controllers $noted, but its settings name the controllers $named. Kafka could lose all topics, so the disk is untouched."
-  refusal="$refusal Revert the change of the controllers, and delete this pod. Only if the metadata of $named is the right one, set the environment variable ACCEPTED_VOTERS=$named."
+  refusal="$refusal If the settings are wrong, revert the change of the controllers, and delete this pod."
+  refusal="$refusal Only if $named have the metadata of all your topics, set the environment variable ACCEPTED_VOTERS=$named."
   [ ! -w /dev/termination-log ] || echo "$refusal" >/dev/termination-log
   echo "$refusal" >&2
   exit 1
@@ -283,14 +284,15 @@ sorted() { sort -n | tr '\n' , | sed 's/,$//'; }
 # The volume keeps the last settings with which this pod was ready. If Kafka fails with newer ones, the next start uses the kept ones.
 good=$metadata_dir/last-good.properties
 rendered() { sed '/^# This pod$/,$d' "$settings"; }
-# Older values of these settings could open a listener, admit a user, or hide data.
+# Older values of these settings could open a listener, admit a user, or hide or delete records.
 fixed='listener|^ssl|sasl|authoriz|super[.]users|allow[.]everyone|principal|security|provider|roles|quorum|log[.]dirs?$|inter[.]broker|zookeeper|remote[.]log|^rsm[.]|^rlmm[.]'
+fixed="$fixed|delegation|policy|retention|unclean|min[.]insync"
 
 choose_settings() {
   rm -f /run/kafka/fell-back
   trap 'note_failure $?' EXIT
-  [ -s "$good" ] && [ "$(rendered)" = "$(cat /run/kafka/failed 2>/dev/null)" ] || return 0
-  changed=$({ rendered; cat "$good"; } | sed '/^#/d; /^$/d; /^ssl[.]allow[.]/d' | sort | uniq -u | cut -d= -f1 | sort -u | tr '\n' ' ')
+  grep -qs '^log[.]dirs=' "$good" && [ "$(rendered)" = "$(cat /run/kafka/failed 2>/dev/null)" ] || return 0
+  changed=$({ rendered; cat "$good"; } | sed '/^# The next line restarts no pod when it changes.$/{N;d;}; /^#/d; /^$/d' | sort | uniq -u | cut -d= -f1 | sort -u | tr '\n' ' ')
   [ -n "$changed" ] || return 0
   if echo "$changed" | tr ' ' '\n' | grep -qE "$fixed"; then
     echo "Kafka has failed with new values of ${changed% }. This pod never goes back over such settings, so correct them, or revert the change." >&2
@@ -307,17 +309,23 @@ choose_settings() {
 # Blames the settings only if Kafka was never in sync, no signal ended it, and it did not wait in vain for its quorum.
 note_failure() {
   [ "$1" -ne 0 ] && [ "$1" -lt 128 ] && [ ! -f /run/kafka/in-sync ] && [ ! -f /run/kafka/fell-back ] || return 0
-  [ -n "${formatted:-}" ] && ! quorum_accepts || rendered >/run/kafka/failed
+  waited_for_quorum || rendered >/run/kafka/failed
 }
+waited_for_quorum() {
+  [ -n "${started:-}" ] && { [ -z "$roles" ] || [ $(($(seconds) - started)) -ge 50 ]; } && ! quorum_accepts
+}
+seconds() { cut -d. -f1 /proc/uptime; }
 quorum_accepts() {
   all=0 up=0 quorum=$(setting 'controller[.]quorum[.]voters')
   [ -n "$(setting 'process[.]roles')" ] || quorum=$(setting 'zookeeper[.]connect')
   for server in $(echo "${quorum%%/*}" | tr , ' '); do
     all=$((all + 1)) server=${server#*@}
-    if [ "${server%%.*}" = "$POD_NAME" ] || timeout 2 bash -c ": </dev/tcp/${server%:*}/${server#*:}" 2>/dev/null; then up=$((up + 1)); fi
+    if [ "${server%%.*}" = "$POD_NAME" ] || listens "${server%:*}/${server#*:}"; then up=$((up + 1)); fi
   done
   [ $((up * 2)) -gt "$all" ]
 }
+# A server waits for a request. A mesh's proxy closes the connection if the server is down.
+listens() { timeout 4 bash -c 'exec 3<>"/dev/tcp/$1" && { read -r -t 2 -u 3 _; [ $? -gt 128 ]; }' - "$1" 2>/dev/null; }
 
 # For ready.sh. A pod that fell back serves its partitions and votes, but stays unready, which stops the update.
 has_wanted_settings() {
@@ -328,13 +336,17 @@ has_wanted_settings() {
 
 # A node with an empty disk waits until it cannot become a leader for data that only other nodes have.
 await_others() {
-  formatted=yes empty=
-  for dir in $all_dirs; do
-    # Kafka writes these files at its first start. The marker stays until the pod is ready, also after a crash.
-    if ! exists "$dir"/*-checkpoint "$dir"/__cluster_metadata-0/*.log; then { mkdir -p "$dir" && touch "$dir/catching-up"; } 2>/dev/null || true; fi
-    [ ! -e "$dir/catching-up" ] || empty=yes
-  done
-  [ -n "$empty" ] || return 0
+  # Kafka writes these files at its first start. A marker stays until the pod is ready, also after a crash.
+  roles=$(setting 'process[.]roles')
+  case $roles in *controller*) exists "$metadata_dir"/__cluster_metadata-0/*.log || mark "$metadata_dir" ;; esac
+  if [ "$roles" != controller ]; then
+    for dir in $(echo "$log_dirs" | tr , ' '); do exists "$dir"/*-checkpoint || mark "$dir"; done
+  fi
+  for dir in $all_dirs; do if [ -e "$dir/catching-up" ]; then wait_as_empty; break; fi; done
+  started=$(seconds)
+}
+mark() { { mkdir -p "$1" && touch "$1/catching-up"; } 2>/dev/null || true; }
+wait_as_empty() {
   await && return 0
   # The other controllers need this node's vote, but its broker must not start yet.
   [ $? -eq 10 ] || exit 1
@@ -368,8 +380,10 @@ before_format() {
 # Once after each start, when the pod is ready. A full or broken disk must not make the pod unready.
 remember() {
   [ ! -f /run/kafka/remembered ] || return 0
-  for dir in $all_dirs; do rm -f "$dir/catching-up"; done 2>/dev/null
-  { rendered >"$good.new" && mv "$good.new" "$good" && touch /run/kafka/remembered; } 2>/dev/null || true
+  saved=yes
+  for dir in $all_dirs; do rm -f "$dir/catching-up" || saved=; done 2>/dev/null
+  { [ "$(rendered)" = "$(cat "$good")" ] || { rm -f "$good" && rendered >"$good.new" && mv "$good.new" "$good"; }; } 2>/dev/null || saved=
+  [ -z "$saved" ] || touch /run/kafka/remembered
 }
 {{ end -}}
 
@@ -492,6 +506,7 @@ if ! answer=$(timeout 50 /opt/kafka/bin/kafka-run-class.sh io.github.kafkak8s.no
 {{- else }}
 if ! answer=$(timeout 50 /opt/kafka/bin/kafka-run-class.sh io.github.kafkak8s.node.NodeTool in-sync --bootstrap-server "$host:9091" --id "$id" 2>&1); then
 {{- end }}
+  answer=$(echo "$answer" | sed '/^Picked up /d')
   echo "${answer:-Kafka does not answer within 50 seconds}" | head -n 3
   exit 1
 fi
