@@ -183,6 +183,18 @@ class ImportTest {
                         "mine-kafka-0 mine-kafka-1 mine-kafka-2 app.kubernetes.io/component=kafka app.kubernetes.io/instance=mine");
     }
 
+    /** A restored pod lacks the labels that the new NetworkPolicies admit. */
+    @Test
+    void theRollbackOpensTheNetworkBeforeItRestoresPods() {
+        String page = Source.PLAIN.read().page();
+
+        assertThat(page.substring(page.indexOf("## 3."), page.indexOf("## 4.")))
+                .containsSubsequence(
+                        "kubectl delete networkpolicy",
+                        " -l app.kubernetes.io/managed-by=kafka-k8s,app.kubernetes.io/instance=orders\n",
+                        "kubectl apply");
+    }
+
     @Test
     void brokersOfAnotherSetAreAPool() {
         String set = Source.BITNAMI_22.objects().split("\n---\n", 2)[0];
