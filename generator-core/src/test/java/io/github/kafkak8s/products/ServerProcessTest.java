@@ -43,6 +43,7 @@ class ServerProcessTest {
         shell.program("kafka-storage.sh", "");
         shell.program("kafka-run-class.sh", "");
         shell.program("bash", "for name in $(cat ROOT/gone); do case \"$2\" in *$name*) exit 1 ;; esac; done");
+        shell.program("date", "echo 0");
         shell.program("timeout", "shift; exec \"$@\"");
         shell.program("sleep", "echo >>ROOT/looks; exec /bin/sleep 0.01");
         Files.writeString(root.resolve("gone"), "");
