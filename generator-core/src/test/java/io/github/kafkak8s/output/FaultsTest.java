@@ -64,6 +64,7 @@ class FaultsTest {
 
     @ParameterizedTest
     @EnumSource
+    @SuppressWarnings("EnumOrdinal") // Any order of the kinds gives valid turns.
     void aFaultAtAnyOperationLeavesAWholeVersion(Written written) throws IOException {
         written.prepare(new FaultyDisk(Fault.ERROR, 0).wrapPath(project));
         git.run("add", "--all");

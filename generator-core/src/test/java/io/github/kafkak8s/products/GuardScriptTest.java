@@ -122,14 +122,15 @@ class GuardScriptTest {
         assertThat(start(GOOD).exitCode()).as("after a revert").isZero();
     }
 
-    @Test
-    void onlyTheNamedVotersCanBeAccepted() throws IOException, InterruptedException {
+    @ParameterizedTest
+    @ValueSource(strings = {"1000,1001,1002", "1002, 1000, 1001 "})
+    void onlyTheNamedVotersCanBeAccepted(String named) throws IOException, InterruptedException {
         use();
 
         assertThat(outcome(shell.start(DEDICATED, "start.sh", "c-broker-1", "ACCEPTED_VOTERS", "0,1,2"))
                         .exitCode())
                 .isEqualTo(1);
-        assertThat(outcome(shell.start(DEDICATED, "start.sh", "c-broker-1", "ACCEPTED_VOTERS", "1002, 1000, 1001 "))
+        assertThat(outcome(shell.start(DEDICATED, "start.sh", "c-broker-1", "ACCEPTED_VOTERS", named))
                         .exitCode())
                 .isZero();
     }

@@ -98,8 +98,11 @@ class NodeToolTest {
     private static void until(String expected, String command, String broker, int id)
             throws IOException, InterruptedException {
         long end = Patience.EXPECTED.deadline();
-        String answer;
-        while (!(answer = run(command, "--bootstrap-server", broker, "--id", Integer.toString(id))).equals(expected)) {
+        while (true) {
+            String answer = run(command, "--bootstrap-server", broker, "--id", Integer.toString(id));
+            if (answer.equals(expected)) {
+                return;
+            }
             assertThat(System.nanoTime() < end).as(answer).isTrue();
             Thread.sleep(500);
         }
