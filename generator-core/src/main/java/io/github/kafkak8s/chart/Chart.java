@@ -40,7 +40,7 @@ public final class Chart {
                 files.put(file, program.base64());
             }
         }
-        files.put("values.schema.json", ValuesSchema.of(values));
+        files.putAll(ValuesSchema.files(values));
         files.put(KnownValues.FILE, new KnownValues(values).text(cluster, new Switches(cluster).fixedValues()));
         return files;
     }

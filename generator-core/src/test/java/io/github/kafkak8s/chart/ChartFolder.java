@@ -1,5 +1,6 @@
 package io.github.kafkak8s.chart;
 
+import io.github.kafkak8s.chart.values.schema.RulesFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,18 +51,25 @@ final class ChartFolder {
         }
     }
 
-    /** The same chart without {@code values.schema.json}, on which Helm spends half of its time. */
+    /** Lets the chart with these files accept all keys and values, and render faster. */
+    static void allowAll(Map<String, String> files) {
+        files.remove("values.schema.json");
+        files.put(RulesFile.NAME, "{}");
+    }
+
+    /** The same chart without the rules for single values. */
     ChartFolder withoutSchema() throws IOException {
         Map<String, String> files = new TreeMap<>(written);
-        files.remove("values.schema.json");
+        allowAll(files);
         return new ChartFolder(files, chart.resolveSibling("without-schema"));
     }
 
-    /** Only what Helm needs to check values: its rendering is empty. */
+    /** A chart that renders nothing, and in which Helm's own validator checks the rules. */
     ChartFolder onlySchema() throws IOException {
         Map<String, String> files = new TreeMap<>(written);
         files.keySet().removeIf(name -> name.startsWith("templates/"));
         files.put("templates/empty.yaml", "");
+        files.put("values.schema.json", files.get(RulesFile.NAME));
         return new ChartFolder(files, chart.resolveSibling("only-schema"));
     }
 

@@ -402,7 +402,7 @@ class GuardCatalogueTest {
         }
         Map<String, String> files = new TreeMap<>(ChartFolder.files(CHART));
         files.putAll(guard);
-        files.remove("values.schema.json");
+        ChartFolder.allowAll(files);
         files.remove("templates/checks.yaml");
         files.put("templates/result.yaml", JUDGE);
         HelmRun.Outcome outcome =

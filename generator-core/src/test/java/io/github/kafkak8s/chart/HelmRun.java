@@ -31,6 +31,11 @@ final class HelmRun {
         boolean isRefused() {
             return !refusal.isEmpty();
         }
+
+        /** The objects, except for the ConfigMap that only warns of values. */
+        String withoutWarnings() {
+            return yaml.replaceAll("(?s)---\n# Source: \\S*/warnings.yaml\n.*?(?=---\n# Source|\\z)", "");
+        }
     }
 
     /** As {@code helm template}. */

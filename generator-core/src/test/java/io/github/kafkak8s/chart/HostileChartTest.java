@@ -116,7 +116,7 @@ class HostileChartTest {
                         taken = taken.with(value, setting);
                     } else if (!isAllowed || !isValid(defaults.with(value, setting))) {
                         refused = refused.with(value, setting);
-                        alone.put("'/" + value.path().replace('.', '/'), defaults.with(value, setting));
+                        alone.put("\n  " + value.path(), defaults.with(value, setting));
                     }
                 }
             }
@@ -125,7 +125,7 @@ class HostileChartTest {
             boolean isTaken = parity.compareWithSchema(taken);
             parity.assertParity();
             assertThat(isTaken).as(taken.toString()).isTrue();
-            // Helm names all values that their schemas refuse. The templates check what these leave.
+            // One message names most values. The others are refused only next to valid values.
             String refusal = chart.render(refused).refusal();
             alone.keySet().removeIf(refusal::contains);
             for (Combination single : alone.values()) {

@@ -51,7 +51,7 @@ class NetworkValuesTest {
                 ClusterResources.of(values(before).cluster()).objects();
         running.forEach(object -> object.getMetadata().getAnnotations().put("meta.helm.sh/release-name", "kafka"));
         Map<String, String> files = KnownObjects.in(ChartFolder.files(READY), running);
-        files.remove("values.schema.json");
+        ChartFolder.allowAll(files);
 
         String refusal = ChartFolder.of(files, folder)
                 .render("kafka", "kafka", values(after).valuesFile())

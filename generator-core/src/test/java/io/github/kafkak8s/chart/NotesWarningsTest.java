@@ -139,7 +139,7 @@ class NotesWarningsTest {
         files.compute(
                 "templates/_upgrade.tpl",
                 (name, text) -> text.replace("include \"kafka-k8s.kafka.rendered\" . | fromJson", ".Values.after"));
-        files.remove("values.schema.json");
+        ChartFolder.allowAll(files);
         Map<String, Object> sets =
                 Upgrade.byName(ClusterResources.of(cluster.listeners(after)).objects());
         return notes(files, Yaml.write(Map.of("after", sets)));

@@ -72,7 +72,7 @@ class OlderValuesTest {
                 .yaml();
 
         assertThat(published).contains("type: LoadBalancer");
-        assertThat(ComparableObjects.of(published.replace("type: LoadBalancer", "type: ClusterIP")))
+        assertThat(ComparableObjects.of(new HelmRun.Outcome(published, "").withoutWarnings().replace("type: LoadBalancer", "type: ClusterIP")))
                 .isEqualTo(
                         ComparableObjects.of(chart.render("shop", "web", "{}").yaml()));
     }
@@ -87,9 +87,9 @@ class OlderValuesTest {
                         + " upgrade with --reset-then-reuse-values --set resources.memory=null",
                 "{imagePullPolicy: Always, image: {pullPolicy: Never}} -> imagePullPolicy: is the older name of image.pullPolicy",
                 "resources: {memory: 12} -> resources.limits.memory: 12 is too little",
-                "resources: {memory: 12Gb} -> '/resources/memory': value must be 'a number with the unit Ki, Mi",
-                "imagePullPolicy: Sometimes -> '/imagePullPolicy'",
-                "terminationGracePeriodSeconds: 0 -> '/terminationGracePeriodSeconds'"
+                "resources: {memory: 12Gb} -> resources.memory: is \"12Gb\", but must be a number with the unit Ki, Mi",
+                "imagePullPolicy: Sometimes -> imagePullPolicy: is \"Sometimes\"",
+                "terminationGracePeriodSeconds: 0 -> terminationGracePeriodSeconds: is 0"
             })
     void whatIsWrongInThemIsNamed(String values, String refusal) throws IOException {
         assertThat(ChartFolder.of("kraft-production", folder)

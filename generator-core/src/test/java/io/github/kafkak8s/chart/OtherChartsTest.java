@@ -102,7 +102,8 @@ class OtherChartsTest {
     void whatTheChartDoesAnywayChangesNothing(String base, String values) throws IOException {
         ChartFolder chart = ChartFolder.of(base, folder);
 
-        assertThat(chart.render("shop", "web", values)).isEqualTo(chart.render("shop", "web", "{}"));
+        assertThat(chart.render("shop", "web", values).withoutWarnings())
+                .isEqualTo(chart.render("shop", "web", "{}").yaml());
     }
 
     @ParameterizedTest
@@ -153,10 +154,10 @@ class OtherChartsTest {
                         + " extraObjects: the name \"{{ .Release.Name }}\" contains a template",
                 "kraft-production -> image: {repository: mirror/kafka, tag: 4.0.0-debian-12-r10} -> is a tag of Bitnami's image",
                 "kraft-production -> image: {tag: '4.3.1@sha256:00'} -> Move the part after the @ to image.digest",
-                "kraft-production -> topics: [{name: a, replicas: 3}] -> value must be 'renamed to replicationFactor'",
+                "kraft-production -> topics: [{name: a, replicas: 3}] -> must be renamed to replicationFactor",
                 "kraft-production -> persistence: {sise: 8Gi} -> persistence.sise: is not a value of this chart. Remove it",
                 "kraft-production -> persistence: false -> persistence: is not a value of this chart. Remove it",
-                "kraft-production -> persistance: {} -> additional properties 'persistance' not allowed"
+                "kraft-production -> persistance: {} -> persistance: is not a value of this chart"
             })
     void whatDiffersIsRefusedWithAdvice(String base, String values, String advice) throws IOException {
         assertThat(ChartFolder.of(base, folder).render("shop", "web", values).refusal())
@@ -173,13 +174,14 @@ class OtherChartsTest {
         HelmRun.Outcome outcome = chart.render("shop", "web", agreeing);
 
         assertThat(outcome.refusal()).isEmpty();
-        assertThat(outcome).isEqualTo(chart.render("shop", "web", values.formatted("", "")));
+        assertThat(outcome.withoutWarnings())
+                .isEqualTo(chart.render("shop", "web", values.formatted("", "")).yaml());
     }
 
     @Test
     void editorsDoNotOfferTheKeys() {
         assertThat(ChartFolder.files("ready-chart").get("values.schema.json"))
-                .contains("|persistence|")
-                .doesNotContain("\"persistence\"");
+                .contains("\"storage\"")
+                .doesNotContain("persistence");
     }
 }

@@ -121,7 +121,7 @@ final class Parity {
             return false;
         }
         // What only the description refuses is rendered all the same, and then alike.
-        String diff = UnifiedDiff.of(manifests, objects.of(outcome.yaml()));
+        String diff = UnifiedDiff.of(manifests, objects.of(outcome.withoutWarnings()));
         if (!diff.isEmpty()) {
             fail(combination, diff);
         }

@@ -53,7 +53,7 @@ class PodLayoutTest {
     @Test
     @Tag("thorough")
     void variablesThatStandElsewhereCannotBeSet() {
-        assertThat(ChartFolder.files("additions").get("values.schema.json")).contains("|NAMESPACE|");
-        assertThat(ChartFolder.files("combined").get("values.schema.json")).doesNotContain("NAMESPACE");
+        assertThat(ChartFolder.files("additions").get("allowed-values.json")).contains("|NAMESPACE|");
+        assertThat(ChartFolder.files("combined").get("allowed-values.json")).doesNotContain("NAMESPACE");
     }
 }

@@ -25,7 +25,7 @@ class SettingChecksTest {
                 "log.retention.hours: 72, log.retention.ms: null -> ",
                 "num.partitions: null, auto.create.topics.enable: null -> ",
                 "controller.quorum.auto.join.enable: false -> ",
-                "controller.quorum.auto.join.enable: true -> value must be one of false",
+                "controller.quorum.auto.join.enable: true -> must be one of false",
                 "num.partitions: '6.5' -> a whole number from 1 to 2147483647",
                 "replica.lag.time.max.ms: 100 -> config.replica.fetch.wait.max.ms: 500 must be at most replica.lag.time.max.ms,"
                         + " which is 100",

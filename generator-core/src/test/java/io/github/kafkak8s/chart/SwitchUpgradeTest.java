@@ -290,7 +290,7 @@ class SwitchUpgradeTest {
     }
 
     private List<String> problems(Map<String, String> files, String after, String... accepted) throws IOException {
-        files.remove("values.schema.json");
+        ChartFolder.allowAll(files);
         Map<String, Object> values = new TreeMap<>(
                 Trees.map(Yaml.readAll(combination(BASE, after).valuesFile()).get(0)));
         values.put("acceptedChanges", List.of(accepted));

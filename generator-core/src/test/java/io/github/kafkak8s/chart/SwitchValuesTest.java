@@ -44,7 +44,7 @@ class SwitchValuesTest {
         Map<String, String> files = new TreeMap<>(ChartFolder.files(READY));
         files.put(
                 "templates/notes.yaml", "notes: {{ include (print .Template.BasePath \"/NOTES.txt\") . | toJson }}\n");
-        files.remove("values.schema.json");
+        ChartFolder.allowAll(files);
         withNotes = ChartFolder.of(files, folder.resolve("notes")).withHooks();
     }
 

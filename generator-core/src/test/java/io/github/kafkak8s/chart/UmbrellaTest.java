@@ -243,6 +243,6 @@ class UmbrellaTest {
 
         HelmRun.Outcome refused = HelmRun.template(folder.resolve("umbrella"), "shop", "web", Optional.empty());
 
-        assertThat(refused.refusal()).contains("additional properties 'replicaCounts' not allowed");
+        assertThat(refused.refusal()).contains("replicaCounts: is not a value of this chart. Did you mean replicaCount?");
     }
 }

@@ -47,7 +47,7 @@ final class Upgrade {
     Upgrade(Combination to, Map<String, String> files, Path folder) throws IOException {
         this.to = to;
         Map<String, String> comparing = new TreeMap<>(files);
-        comparing.remove("values.schema.json");
+        ChartFolder.allowAll(comparing);
         comparing.put("templates/result.yaml", COMPARE.formatted(to.base().name()));
         this.chart = ChartFolder.of(comparing, folder);
     }

@@ -98,7 +98,7 @@ class ValuesPageTest {
                     "Chart.yaml",
                     "{apiVersion: v2, name: kafka, version: 1.0.0}",
                     "values.schema.json",
-                    ValuesSchema.of(chart));
+                    ValuesSchema.files(chart).get("allowed-values.json"));
 
             assertThat(ChartFolder.of(onlySchema, folder)
                             .render("orders", "kafka", Yaml.write(file))

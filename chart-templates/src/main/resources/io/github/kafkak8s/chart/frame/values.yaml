@@ -12,6 +12,10 @@
 # helm upgrade, for example storage:[= layout.brokers().name() =]. Remove them after the upgrade.
 acceptedChanges: []
 
+# Keys in this chart's section that only an umbrella chart reads, such as [name, service.ports]. This chart
+# ignores them, and refuses all other keys that it does not know.
+umbrellaKeys: []
+
 # Set by kafka-k8s, so that helm upgrade --reuse-values works with later versions of the chart. Do not change it.
 valuesOf:
   [= valuesDigest =]: true

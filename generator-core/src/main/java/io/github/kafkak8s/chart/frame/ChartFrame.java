@@ -32,6 +32,7 @@ public final class ChartFrame {
             "templates/_other-charts.tpl",
             "templates/_pods.tpl",
             "templates/_problems.tpl",
+            "templates/_rules.tpl",
             "templates/_settings.tpl",
             "templates/_spellings.tpl",
             "templates/_switches.tpl",
@@ -46,6 +47,7 @@ public final class ChartFrame {
             "templates/NOTES.txt",
             "templates/checks.yaml",
             "templates/extra-objects.yaml",
+            "templates/warnings.yaml",
             "values.yaml",
             "values-production.yaml");
 

@@ -35,11 +35,10 @@ final class ValuesFile {
                 }
                 indent += "  ";
             }
-            add(
-                    lines,
-                    indent,
-                    value.doc(),
-                    lines(Map.of(value.key(), value.lens().standard())));
+            // Helm merges the user's values into the defaults. Only the quotes let _other-charts.tpl tell the two apart.
+            Object standard = value.lens().standard();
+            Object written = path.equals("controller.replicaCount") ? standard.toString() : standard;
+            add(lines, indent, value.doc(), lines(Map.of(value.key(), written)));
         }
         return lines;
     }

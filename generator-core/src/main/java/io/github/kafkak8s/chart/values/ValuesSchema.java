@@ -3,19 +3,25 @@ package io.github.kafkak8s.chart.values;
 import io.github.kafkak8s.chart.values.foreign.OtherCharts;
 import io.github.kafkak8s.chart.values.schema.Affinity;
 import io.github.kafkak8s.chart.values.schema.ConfigSchema;
+import io.github.kafkak8s.chart.values.schema.EditorSchema;
+import io.github.kafkak8s.chart.values.schema.RulesFile;
 import io.github.kafkak8s.chart.values.schema.Schemas;
 import io.github.kafkak8s.chart.values.schema.Spellings;
-import io.github.kafkak8s.yaml.Json;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** values.schema.json: closed, so that a misspelled key fails at the installation. */
+/** The JSON schema of all values: closed, so that a misspelled key fails at the installation. */
 public final class ValuesSchema {
     private ValuesSchema() {}
 
-    /** The text of values.schema.json. */
-    public static String of(List<ChartValue> values) {
+    /** The schema for editors, and the rules that the templates check: text by the name of the file. */
+    public static Map<String, String> files(List<ChartValue> values) {
+        Map<String, Object> schema = of(values);
+        return Map.of("values.schema.json", EditorSchema.of(schema), RulesFile.NAME, RulesFile.of(schema));
+    }
+
+    private static Map<String, Object> of(List<ChartValue> values) {
         Map<String, Object> root = Schemas.closed(new LinkedHashMap<>());
         for (ChartValue value : values) {
             Object format = value.schema().get("description");
@@ -36,6 +42,11 @@ public final class ValuesSchema {
                                 + " This works only if the dependency in the umbrella's Chart.yaml has condition: <subchart>.enabled."));
         // No value of a description: it lets an upgrade pass, and changes nothing that is rendered.
         properties.put(KnownValues.ACCEPTED_CHANGES, Schemas.orNull(withReasons(Schemas.acceptedChanges())));
+        put(
+                root,
+                "umbrellaKeys",
+                Spellings.allow(Schemas.listOf(Schemas.TEXT)),
+                "Keys in this chart's section that only an umbrella chart reads. This chart ignores them.");
         properties.put(
                 "valuesOf",
                 Schemas.ordered(
@@ -52,10 +63,10 @@ public final class ValuesSchema {
         Map<String, Object> schema = Schemas.ordered("$schema", "http://json-schema.org/draft-07/schema#");
         schema.putAll(root);
         schema.put("definitions", definitions);
-        return Json.write(schema);
+        return schema;
     }
 
-    /** Where a pattern has a description, Helm says that instead of the pattern: a constant is part of its message. */
+    /** Where a pattern has a description, the message contains that description instead of the pattern. */
     static Map<String, Object> withReasons(Map<String, Object> schema) {
         Map<String, Object> reasons = new LinkedHashMap<>();
         schema.forEach((key, part) -> {

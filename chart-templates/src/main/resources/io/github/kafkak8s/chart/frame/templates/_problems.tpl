@@ -1,4 +1,4 @@
-{{- /* What values.schema.json cannot see: values that do not fit together, each problem in a line. Argument: the root. */}}
+{{- /* What allowed-values.json cannot see: values that do not fit together, each problem in a line. Argument: the root. */}}
 {{- define "[= prefix =].problems" }}
 {{- $root := . }}
 {{- $secret := `[= secretText =]` }}
@@ -230,7 +230,7 @@ storageClass.create: has no effect for [= class.name =], because no volume claim
 {{- $memory := include "[= prefix =].bytes" $limit | int64 }}
 {{- with .resources.requests.memory }}
 {{- if ne $memory (include "[= prefix =].bytes" . | int64) }}
-[= group.path =]resources.requests.memory: {{ . }} differs from the limit, {{ $limit }}, but Kafka uses all the memory that it gets. Remove the request, or set it to the limit
+[= group.path =]resources.requests.memory: {{ . }} differs from the limit, {{ $limit }}, but Kafka uses all the memory that it gets. {{ if gt (include "[= prefix =].bytes" . | int64) $memory }}Set [= group.path =]resources.limits.memory to {{ . }}{{ else }}Remove the request, or set it to the limit{{ end }}
 {{- end }}
 {{- end }}
 {{- with .storage }}
@@ -300,7 +300,7 @@ storageClass.create: has no effect for [= class.name =], because no volume claim
 {{- $heap := include "[= prefix =].bytes" (default "0" .heap) | int64 }}
 [% if group.kafka %]
 {{- if gt (div $heap 1048576) (div $memory 2097152) }}
-[= group.path =]heap: {{ $typed }} is more than half of the memory, {{ $limit }}, and leaves too little for the page cache. Use a smaller heap, or raise the memory limit
+[= group.path =]heap: {{ $typed }} is more than half of the memory, {{ $limit }}, and leaves too little for the page cache. Set [= group.path =]resources.limits.memory to at least {{ div $heap 524288 }}Mi, or use a smaller heap
 {{- end }}
 [% else %]
 {{- if ge $heap $memory }}

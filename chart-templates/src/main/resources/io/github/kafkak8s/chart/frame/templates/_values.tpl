@@ -1,7 +1,8 @@
 {{- /*
 Completes .Values, once. Each file includes this first, so that all others know today's values only, in their plain spelling: older names
 become today's, and what is missing gets its default. Helm itself adds no new defaults with --reuse-values. What is wrong is in
-.valueProblems, refused keys of other charts are in .foreignProblems, and the older names that have set a value in .olderNames, by today's.
+.valueProblems, and the older names that have set a value are in .olderNames, by today's. Invalid values and refused keys of other charts
+are in .foreignProblems, and defaults stand in for them. For .idleSections and .otherMeanings, see _other-charts.tpl.
 Argument: the root.
 */}}
 {{- define "[= prefix =].values" -}}
@@ -12,8 +13,19 @@ Argument: the root.
 {{- fail "1 problem(s)\n  chart [= name =]: the umbrella chart contains a different chart with the same name, and Helm would mix up their templates. Rename one of the two descriptions. To keep the name of a running cluster, set fullnameOverride." }}
 {{- end }}
 {{- $values := deepCopy .Values }}
+{{- $refused := include "[= prefix =].umbrellaKeys" (list $values $known) }}
+{{- $old := dict }}
+{{- include "[= prefix =].oldLayout" (list $values $old) }}
+{{- $rules := .Files.Get "allowed-values.json" | required "allowed-values.json is missing. Copy the whole folder of the chart" | fromJson }}
+{{- $dry := dict "definitions" $rules.definitions "defaults" $known.defaults "valid" dict "nearest" dict "rules" $rules }}
+{{- $_ := set $dry "dry" $dry }}
+{{- $context := dict "prune" true }}
+{{- range $key, $part := $dry }}{{ $_ := set $context $key $part }}{{ end }}
+{{- $invalid := include "[= prefix =].check" (list $values $rules "" $context) }}
+{{- $_ := unset $values "umbrellaKeys" }}
 {{- /* Helm removes a null of its user where the chart's own values.yaml has that value, and keeps it with --reuse-values. */}}
 {{- $isOwn := get $values "valuesOf" | default dict | dig "[= valuesDigest =]" false }}
+{{- $_ := and $isOwn (eq (len $values.valuesOf) 1) | set $old "hasOwnDefaults" }}
 {{- $_ := unset $values "valuesOf" }}
 {{- $given := dict }}
 {{- $nulls := list }}
@@ -28,7 +40,7 @@ Argument: the root.
 {{- end }}
 {{- $key := splitList "." $path | last }}
 {{- if not (hasKey $section $key) }}
-{{- if $isSet }}{{ $nulls = append $nulls $path }}{{ end }}
+{{- if and $isSet (not (contains (print "\n" $path ":") $invalid)) }}{{ $nulls = append $nulls $path }}{{ end }}
 {{- else if kindIs "invalid" (get $section $key) }}
 {{- $nulls = append $nulls $path }}
 {{- $_ := unset $section $key }}
@@ -74,17 +86,17 @@ Argument: the root.
 {{- /* Where both names have a value, one that is the default of today does not count. */}}
 {{- $problems := list }}
 {{- $olderNames := dict }}
-{{- range $old, $paths := $known.renamed }}
-{{- $value := get $given $old }}
-{{- range $path := ternary $paths list (hasKey $given $old) }}
+{{- range $older, $paths := $known.renamed }}
+{{- $value := get $given $older }}
+{{- range $path := ternary $paths list (hasKey $given $older) }}
 {{- $default := get $known.defaults $path }}
 {{- $now := ternary (get $given $path) $default (hasKey $given $path) }}
 {{- if eq (toString $now) (toString $default) }}
 {{- $_ := set $given $path $value }}
-{{- $_ := set $olderNames $path $old }}
+{{- $_ := set $olderNames $path $older }}
 {{- else if not (has (toString $value) (list (toString $now) (toString $default))) }}
-{{- $option := printf "--set %s%s=null" (include "[= prefix =].valuesPath" $) $old }}
-{{- $problems = append $problems (printf "%s: is the older name of %s, and the two values differ (%s and %s). Remove %s. If the release has stored it, upgrade with --reset-then-reuse-values %s" $old $path (toJson $value) (toJson $now) $old $option) }}
+{{- $option := printf "--set %s%s=null" (include "[= prefix =].valuesPath" $) $older }}
+{{- $problems = append $problems (printf "%s: is the older name of %s, and the two values differ (%s and %s). Remove %s. If the release has stored it, upgrade with --reset-then-reuse-values %s" $older $path (toJson $value) (toJson $now) $older $option) }}
 {{- end }}
 {{- end }}
 {{- end }}
@@ -117,13 +129,23 @@ Argument: the root.
 {{- end }}
 {{- end }}
 {{- $_ := set . "Values" $values }}
-{{- $state := merge dict $known.otherCharts.fixed }}
+{{- $state := merge (pick $old "records") $known.otherCharts.fixed }}
 {{- range $layer := list $known.defaults $given }}
 {{- range $path, $value := $layer }}{{ $_ := set $state $path $value }}{{ end }}
 {{- end }}
 {{- range $key, $value := $values.config }}{{ $_ := set $state (print "config." $key) $value }}{{ end }}
-{{- $answers := include "[= prefix =].foreign" (list "" $foreign $known.otherCharts.rows $state) }}
-{{- $_ := print $answers (include "[= prefix =].sameNames" .) | replace "\r" "" | splitList "\n" | compact | uniq | set . "foreignProblems" }}
+{{- $answers := include "[= prefix =].foreign" (list "" $foreign $known.otherCharts.rows $dry $state) }}
+{{- $meanings := include "[= prefix =].otherMeanings" (list . $old $foreign $answers $known.defaults) }}
+{{- $refused = print $refused $invalid $answers (include "[= prefix =].sameNames" .) (ternary "" $meanings (empty $answers)) }}
+{{- range $name, $lines := dict "foreignProblems" $refused "otherMeanings" $meanings }}
+{{- $_ := replace "\r" "" $lines | splitList "\n" | compact | uniq | set $ $name }}
+{{- end }}
+[% if helm.isSwitch("controller.enabled") %]
+{{- /* Otherwise, the other checks would advise the sizes of these controllers for the brokers. */}}
+{{- if and $answers (eq $old.records "brokers") }}{{ $_ := set $values.controller "enabled" true }}{{ end }}
+[% endif %]
+{{- $_ := set . "idleSections" $old.idle }}
+{{- $_ := set . "hasInvalidValues" (ne $invalid "") }}
 {{- $_ := set . "valueProblems" $problems }}
 {{- $_ := set . "olderNames" $olderNames }}
 {{- end }}

@@ -13,7 +13,17 @@
 [% endif %]
 {{- end }}
 [% include "switches/install" %]
+{{- /* Advice for a section without pods would name sizes that never ran. */}}
+{{- $all := join "\n" $problems }}
+{{- range $section, $advice := .idleSections }}
+{{- $all = regexReplaceAllLiteral (printf "(?m)^%s[.:].*$" (regexQuoteMeta $section)) $all (print $section ": " $advice) }}
+{{- end }}
+{{- if and .idleSections .foreignProblems }}{{ $problems = splitList "\n" $all | uniq }}{{ end }}
 {{- with $problems }}
 {{- $subchart := ternary "" (include "[= prefix =].valuesPath" $ | trimSuffix "." | printf "%s: ") $.Chart.IsRoot }}
 {{- fail (printf "%s%d problem(s)\n  %s." $subchart (len .) (join ".\n  " .)) }}
+{{- /* Only helm lint continues after a failure. It reports this line, which is not valid YAML. */}}
+{{- if $.hasInvalidValues }}
+values: are invalid: see the problems above
+{{- end }}
 {{- end }}

@@ -63,10 +63,7 @@ public final class OtherCharts {
                 section += name + ".";
             }
         });
-        bySection.forEach((section, names) -> Schemas.allow(
-                "^(" + String.join("|", names) + ")$",
-                Schemas.ordered("deprecationMessage", "This key is from another chart. Run helm template for advice."),
-                find(root, section)));
+        bySection.forEach((section, names) -> Schemas.allow("^(" + String.join("|", names) + ")$", Map.of(), find(root, section)));
         refuseDigest(find(root, "image.tag"));
     }
 

@@ -37,23 +37,23 @@ public final class Affinity {
                 "matchExpressions", Schemas.reference("labelRequirements"));
         Map<String, Object> nodeSelectorTerm = Schemas.ordered(
                 "matchExpressions", Schemas.reference("nodeRequirements"),
-                "matchFields", requirements(Schemas.choice(List.of("metadata.name")), "In", "NotIn"));
+                "matchFields", requirements(Schemas.choice(List.of("metadata.name")), Schemas.TEXT, "In", "NotIn"));
         return Schemas.ordered(
                 "affinity", Schemas.orNull(Schemas.closed(affinity)),
                 "podAffinity", Schemas.orNull(Schemas.closed(podAffinity)),
                 "podAffinityTerm", Schemas.closed(podAffinityTerm, "topologyKey"),
                 "labelSelector", Schemas.closed(labelSelector),
                 "nodeSelectorTerm", Schemas.closed(nodeSelectorTerm),
-                "labelRequirements", requirements(label, "In", "NotIn", "Exists", "DoesNotExist"),
-                "nodeRequirements", requirements(label, "In", "NotIn", "Exists", "DoesNotExist", "Gt", "Lt"));
+                "labelRequirements", requirements(label, Schemas.labelValue(), "In", "NotIn", "Exists", "DoesNotExist"),
+                "nodeRequirements", requirements(label, Schemas.TEXT, "In", "NotIn", "Exists", "DoesNotExist", "Gt", "Lt"));
     }
 
     /** As the API server wants them: it refuses a pod only when the release has changed other objects already. */
-    private static Map<String, Object> requirements(Map<String, Object> key, String... operators) {
+    private static Map<String, Object> requirements(Map<String, Object> key, Map<String, Object> value, String... operators) {
         Map<String, Object> fields = Schemas.ordered(
                 "key", key,
                 "operator", Schemas.choice(List.of(operators)),
-                "values", Schemas.listOf(Schemas.TEXT));
+                "values", Schemas.listOf(value));
         Map<String, Object> requirement = Schemas.closed(fields, "key", "operator");
         requirement.put("if", Schemas.having("operator", "enum", List.of("Exists", "DoesNotExist")));
         requirement.put("then", Schemas.having("values", "maxItems", 0));

@@ -39,7 +39,7 @@ public final class Schemas {
             or("number", 0.001, 1000, pattern("^(" + CORES + ")?$", CORES_SAY));
     public static final Map<String, Object> TEXT = ordered("type", "string");
 
-    /** Why a key is refused, after Helm's "value must be". */
+    /** Why a key is refused, after the words "must be". */
     public static final String SET_BY_CHART = "removed, because the chart sets it";
 
     private static final String DESCRIBED = "removed, because it is set in the Java description";
@@ -71,12 +71,12 @@ public final class Schemas {
         return ordered("type", "string", "pattern", pattern, "description", description);
     }
 
-    /** Refuses any value; Helm says the reason, where {@code false} has none. */
+    /** Refuses any value, for a reason that follows the words "must be" in the message. */
     public static Map<String, Object> never(String reason) {
         return ordered("const", reason);
     }
 
-    /** A {@link #pattern} without what another schema takes; Helm says the reason, where {@code not} has none. */
+    /** A {@link #pattern} without what another schema takes, for a reason that the message contains. */
     public static Map<String, Object> except(Map<String, Object> refused, String reason, Map<String, Object> pattern) {
         // The pattern becomes an "if".
         pattern.put("then", ordered("if", refused, "then", never(reason)));
@@ -224,14 +224,13 @@ public final class Schemas {
                 change);
     }
 
-    /** Such a map without some keys, for a reason that Helm says. */
+    /** Such a map without some keys, for a reason that the message contains. */
     public static Map<String, Object> without(String keys, String reason, Map<String, Object> texts) {
         return only(keys, never(reason), texts);
     }
 
     /** Such a map where the values of some keys must satisfy one more schema. */
     public static Map<String, Object> only(String keys, Map<String, Object> schema, Map<String, Object> texts) {
-        // Not propertyNames: Helm's messages about those name another key of the file.
         Map<String, Object> patterns = ordered(keys, schema);
         patterns.putAll(fields(texts.get("patternProperties")));
         texts.put("patternProperties", patterns);
