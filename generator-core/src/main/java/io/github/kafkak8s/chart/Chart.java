@@ -5,6 +5,7 @@ import io.github.kafkak8s.chart.switches.OfferedValues;
 import io.github.kafkak8s.chart.switches.Switches;
 import io.github.kafkak8s.chart.template.Unexplained;
 import io.github.kafkak8s.chart.values.ChartValue;
+import io.github.kafkak8s.chart.values.ChartValues;
 import io.github.kafkak8s.chart.values.KnownValues;
 import io.github.kafkak8s.chart.values.ValuesSchema;
 import io.github.kafkak8s.config.ProgramJar;
@@ -34,6 +35,8 @@ public final class Chart {
         SortedMap<String, String> bodies = ChartTemplates.of(cluster, OfferedValues.of(cluster), resources);
         SortedMap<String, String> files = new TreeMap<>(bodies);
         files.putAll(new ChartFrame(cluster, info, values, bodies).files());
+        files.replaceAll((path, text) ->
+                path.startsWith("templates/") ? StrictFunctions.in(text, ChartValues.prefix(cluster)) : text);
         for (ProgramJar program : ProgramJar.values()) {
             String file = ChartDocuments.file(program);
             if (bodies.values().stream().anyMatch(body -> body.contains(file))) {

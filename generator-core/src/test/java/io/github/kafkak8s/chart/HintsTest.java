@@ -43,7 +43,7 @@ class HintsTest {
                 "{umbrellaKeys: [service], service: {port: 1}} -> umbrellaKeys: lists \"service\", but this chart reads -> schema",
                 "{persistence: {size: 9Gi}, service: {type: NodePort}, env: {KAFKA_CFG_A: b}, replicaCount: 1, controller: {replicaCount: 3},"
                         + " fullnameOverride: events, podAnnotations: {a: '{{ .Release.Name }}'}} -> service.type: NodePort publishes"
-                        + " & env.KAFKA_CFG_A & replicaCount: this chart runs 1 & connect to events & only pods in the namespace"
+                        + " & env.KAFKA_CFG_A & replicaCount: this chart runs 1 & connect to events"
                         + " & clients need no login & podAnnotations: contains a Helm template -> disk of only"
             })
     void theMessageHasAllHints(String values, String hints, String harmful) throws IOException {
@@ -59,6 +59,7 @@ class HintsTest {
                 "three-pods-become-one.yaml -> this chart runs 1 broker(s), but Bitnami's chart 24 or newer runs 3",
                 "address-of-the-clients.yaml -> connect to events, but this chart's Service is events-bootstrap",
                 "env: {KAFKA_CFG_LOG_RETENTION_MS: '-1'} -> Move the setting to config, as log.retention.ms",
+                "kraft: {enabled: true} -> only pods in the namespace kafka may connect",
                 "kraft: {enabled: true} -> each broker gets a disk of only 1Gi",
                 "{kraft: {enabled: true}, metrics: {enabled: true}} -> in CloudPirates' chart the lag of consumers",
                 "{kraft: {enabled: true}, tls: {enabled: true, generated: true}} -> so no client can log in"

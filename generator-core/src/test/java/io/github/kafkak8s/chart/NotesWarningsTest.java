@@ -138,7 +138,7 @@ class NotesWarningsTest {
         // No value of this chart changes a listener so, but a new description does.
         files.compute(
                 "templates/_upgrade.tpl",
-                (name, text) -> text.replace("include \"kafka-k8s.kafka.rendered\" . | fromJson", ".Values.after"));
+                (name, text) -> text.replace("include \"kafka-k8s.kafka.rendered\" . | mustFromJson", ".Values.after"));
         ChartFolder.allowAll(files);
         Map<String, Object> sets =
                 Upgrade.byName(ClusterResources.of(cluster.listeners(after)).objects());

@@ -57,7 +57,7 @@ class OlderValuesTest {
         HelmRun.Outcome outcome = ChartFolder.of(READY, folder)
                 .render(cluster.name(), cluster.namespace().name(), "service: {type: " + type + "}");
 
-        assertThat(objects.of(outcome.yaml()))
+        assertThat(objects.of(outcome.withoutWarnings()))
                 .isEqualTo(objects.of(cluster.networking(to -> to.bootstrapServiceType(type))));
     }
 

@@ -13,7 +13,17 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Base64;
 import java.util.Map;
-import java.util.zip.GZIPOutputStream;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.zip.Deflater;
+import java.util.zip.DeflaterOutputStream;
+import org.junit.jupiter.api.io.TempDir;
+import io.github.kafkak8s.yaml.Json;
+import io.github.kafkak8s.yaml.Yaml;
+import io.github.kafkak8s.chart.values.trees.Trees;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -21,6 +31,19 @@ import org.junit.jupiter.api.Test;
 @Tag("thorough")
 class ReleaseSizeTest {
     private static final int SECRET_BYTES = 1_048_576;
+
+    private static final String ALL_SWITCHES = """
+            controller: {enabled: true}
+            rebalancing: 50Mi
+            tls: {enabled: true, generated: true}
+            externalAccess: {enabled: true, domain: kafka.example.com}
+            networkPolicy: {egress: {enabled: true}}
+            metrics: {enabled: true, podMonitor: {enabled: true}, prometheusRule: {enabled: true}, dashboard: {enabled: true}}
+            companions: {kafkaExporter: {enabled: true}}
+            """;
+
+    @TempDir
+    Path folder;
 
     @Test
     void fourPoolsFit() throws IOException {
@@ -30,22 +53,51 @@ class ReleaseSizeTest {
             cluster = cluster.brokerPool("p" + pool, Brokers.of(1).firstNodeId(100 * pool));
         }
 
-        assertThat(releaseBytes(cluster)).isLessThan(SECRET_BYTES);
+        assertThat(releaseBytes(Generator.chart(cluster, ChartFolder.INFO), Map.of())).isLessThan(SECRET_BYTES);
     }
 
-    /** Helm encodes the chart's files in Base64, adds the rendered objects, compresses all of it, and encodes the result again. */
-    private static int releaseBytes(KafkaCluster cluster) throws IOException {
-        ByteArrayOutputStream release = new ByteArrayOutputStream();
-        try (OutputStream gzip = new GZIPOutputStream(Base64.getEncoder().wrap(release))) {
-            for (String file : Generator.chart(cluster, ChartInfo.of("1.0.0")).values()) {
-                gzip.write(Base64.getEncoder().encode(file.getBytes(UTF_8)));
-            }
-            for (Map.Entry<String, String> file : Generator.manifests(cluster).entrySet()) {
-                if (file.getKey().endsWith(".yaml")) {
-                    gzip.write(file.getValue().getBytes(UTF_8));
-                }
-            }
+    @Test
+    void theReadyMadeChartLeavesRoom() throws IOException {
+        Map<String, Object> values = new TreeMap<>(Trees.map(Yaml.readAll(ALL_SWITCHES).get(0)));
+        values.put(
+                "topics",
+                IntStream.range(0, 500)
+                        .mapToObj(number -> Map.of(
+                                "name", "shop.orders-" + number, "partitions", 6, "config", Map.of("retention.ms", 604_800_000)))
+                        .toList());
+        values.put(
+                "users",
+                IntStream.range(0, 100)
+                        .mapToObj(number -> Map.of(
+                                "name", "app-" + number,
+                                "produces", List.of("shop.orders-" + number),
+                                "consumes", List.of("shop.orders-" + (number + 100))))
+                        .toList());
+
+        assertThat(releaseBytes(ChartFolder.files("ready-chart"), values)).isLessThan(800 * 1024);
+    }
+
+    /**
+     * Helm writes a release as JSON: the chart's files in Base64, except values.yaml, then the defaults, the user's values and the rendered
+     * objects. It compresses that text with gzip's highest level, and encodes the result in Base64.
+     */
+    private int releaseBytes(Map<String, String> chart, Map<String, Object> values) throws IOException {
+        HelmRun.Outcome outcome = ChartFolder.of(chart, folder).withHooks().render("kafka", "kafka", Json.line(values));
+        assertThat(outcome.refusal()).isEmpty();
+        List<Object> release = new ArrayList<>();
+        chart.forEach((name, text) -> release.add(
+                name.equals("values.yaml")
+                        ? Yaml.readAll(text)
+                        : Map.of("name", name, "data", Base64.getEncoder().encodeToString(text.getBytes(UTF_8)))));
+        release.addAll(List.of(values, outcome.yaml()));
+        ByteArrayOutputStream stored = new ByteArrayOutputStream();
+        Deflater deflater = new Deflater(Deflater.BEST_COMPRESSION);
+        try (OutputStream zipped = new DeflaterOutputStream(Base64.getEncoder().wrap(stored), deflater)) {
+            zipped.write(Json.line(release).getBytes(UTF_8));
+        } finally {
+            deflater.end();
         }
-        return release.size();
+        System.out.println("release: " + stored.size() + " bytes");
+        return stored.size();
     }
 }

@@ -136,7 +136,7 @@ class SchemaTest {
                 "tolerations: [{effect: NoSchedule}] -> tolerations[0]",
                 "tolerations: [{key: a, operator: Exists, value: b}] -> tolerations[0].value: & must be removed, because the operator Exists",
                 "tolerations: [{key: a, operator: Exists, effect: NoSchedule, tolerationSeconds: 1}] ->"
-                        + " tolerations[0].tolerationSeconds: must be removed, because it applies only to the effect NoExecute'",
+                        + " tolerations[0].tolerationSeconds: must be removed, because it applies only to the effect NoExecute",
                 "metrics: {enabled: 0} -> metrics.enabled",
                 "metrics: false -> metrics:"
             })

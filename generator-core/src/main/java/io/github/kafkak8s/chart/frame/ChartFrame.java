@@ -8,6 +8,7 @@ import com.hubspot.jinjava.tree.parse.StringTokenScannerSymbols;
 import io.github.kafkak8s.chart.switches.Switches;
 import io.github.kafkak8s.chart.values.ChartValue;
 import io.github.kafkak8s.check.Check;
+import io.github.kafkak8s.check.provisioning.TopicRules;
 import io.github.kafkak8s.layout.Sha256;
 import io.github.kafkak8s.model.KafkaCluster;
 import io.github.kafkak8s.yaml.Yaml;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The files of a chart that do not follow from objects: Chart.yaml, values.yaml, helpers, checks, notes and README.md. They are JinJava templates. */
@@ -28,6 +30,7 @@ public final class ChartFrame {
             "templates/_clients.tpl",
             "templates/_connections.tpl",
             "templates/_helpers.tpl",
+            "templates/_limits.tpl",
             "templates/_older-releases.tpl",
             "templates/_other-charts.tpl",
             "templates/_pods.tpl",
@@ -50,6 +53,9 @@ public final class ChartFrame {
             "templates/warnings.yaml",
             "values.yaml",
             "values-production.yaml");
+
+    /** Each Helm release stores all templates, so comments stay in the sources. The action behind the comment trims the same blanks. */
+    private static final Pattern COMMENT = Pattern.compile("(?s)\\{\\{- /\\*(?>.*?\\*/)}}\n(?=\\{\\{-)");
 
     private static final int ENOUGH_OF_DIGEST = 12;
 
@@ -81,6 +87,13 @@ public final class ChartFrame {
         this.context =
                 cluster.chartSwitches().isEmpty() ? described : FrameSwitches.context(cluster, values, described);
         context.put("bodiesDigest", Sha256.hex(String.join("", bodies.values())).substring(0, ENOUGH_OF_DIGEST));
+        context.put("mostTopicText", TopicRules.MOST_TEXT);
+        context.put(
+                "objectTemplates",
+                Stream.concat(bodies.keySet().stream(), Stream.of("templates/extra-objects.yaml"))
+                        .filter(path -> path.endsWith(".yaml"))
+                        .map(path -> path.substring("templates/".length()))
+                        .toList());
         // An upgrade is compared with what runs: these, whoever described them.
         context.put(
                 "comparedTemplates",
@@ -147,6 +160,6 @@ public final class ChartFrame {
         if (!result.getErrors().isEmpty()) {
             throw new IllegalStateException("the chart's frame, " + name + ": " + result.getErrors());
         }
-        return result.getOutput();
+        return name.endsWith(".tpl") ? COMMENT.matcher(result.getOutput()).replaceAll("") : result.getOutput();
     }
 }

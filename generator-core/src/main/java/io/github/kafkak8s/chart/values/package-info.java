@@ -6,7 +6,7 @@
  *
  * <ol>
  *   <li>Add a row with the path, its documentation, a schema, a setter, and probes that differ from those of other values. The schema must
- *       refuse text that could break out of its place in the YAML. {@code ChartValues} defines the order in values.yaml.
+ *       refuse text that could break out of its place in the YAML. {@code _rules.tpl} checks the schema. {@code ChartValues} defines the order in values.yaml.
  *   <li>If output depends on several values, add a Java function to {@code DerivedValues}, and an equivalent helper to {@code
  *       chart-templates}. For a value without an option in the description, use {@code inFrame}, and extend {@code FrameValuesTest}.
  *   <li>If two values must fit together, add a check to {@code _problems.tpl}. Rules for upgrades belong in {@code _changes.tpl}.

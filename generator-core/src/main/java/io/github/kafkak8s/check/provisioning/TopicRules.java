@@ -32,7 +32,7 @@ public final class TopicRules {
     /** With what follows in the names of a Job and a CronJob, which have at most 63 and 52 characters. */
     public static final int LONGEST_CLUSTER = 45;
 
-    private static final int MOST_TEXT = 900_000;
+    public static final int MOST_TEXT = 900_000;
 
     private TopicRules() {}
 

@@ -128,10 +128,12 @@ replicaCount: this chart runs {{ $values.replicaCount }} broker(s), but Bitnami'
 {{- /* The rest is normal for this chart, and surprises only those whose file has keys of another chart. */}}
 {{- $foreign := toJson (index . 2) }}
 {{- if regexMatch `:("[^"]|[0-9tf]|\[[^]])` $foreign }}
+[% if cluster.networking().bootstrapService().isEmpty() %]
 {{- if not $values.service.name }}
 {{- $name := ternary $root.Release.Name (print $root.Release.Name "-" $root.Chart.Name) (contains $root.Chart.Name $root.Release.Name) }}
 service.name: clients of the other chart connect to {{ $values.fullnameOverride | default $name }}, but this chart's Service is {{ [= bootstrapName | replace('" .)', '" $root)') =] }}. To keep the address, set service.name to the name of the old Service
 {{- end }}
+[% endif %]
 [% if helm.isValue("listeners.client.peers") %]
 {{- if and $values.networkPolicy.enabled (eq (toJson $values.listeners.client.peers) `[{"podSelector":{}}]`) (not (contains "listeners.client.peers" $answers)) }}
 listeners.client.peers: only pods in the namespace {{ $root.Release.Namespace }} may connect, but other charts allow all pods by default. List your clients there, or set it to [] to allow all
@@ -147,7 +149,7 @@ storage.size: each broker gets a disk of only {{ $values.storage.size }}, but ot
 {{- if not (or $values.users $values.superUsers) }}
 users: is empty, so no client can log in. Unlike in other charts, tls.enabled also turns on logins and ACLs. List your clients there
 {{- end }}
-{{- else if not (regexMatch `"(protocol|auth|sasl)"` $foreign) }}
+{{- else if not (or $values.listeners.client.protocol (regexMatch `"(protocol|auth|sasl)"` $foreign)) }}
 tls.enabled: is false, so clients need no login. CloudPirates' chart, and Bitnami's from version 24, require logins by default. To keep logins, set it to true, and list your clients in users
 {{- end }}
 [% endif %]

@@ -28,7 +28,7 @@ logConfiguration: is larger than [= logs.mostBytes =] bytes, and must share a Co
 {{- else if regexReplaceAll `[= logs.prose =]` . "" | regexMatch (last $) }}
 logConfiguration: seems to contain a secret, and anyone who can read the release would see it. Store it in a Kubernetes Secret, add the Secret to envFromSecrets, and refer to the variable
 [% if logs.isYaml %]
-{{- else if not (fromYaml . | keys | join "\n" | regexMatch "(?im)^configuration$") }}
+{{- else if or (fromYaml .).Error (not (fromYaml . | keys | join "\n" | regexMatch "(?im)^configuration$")) }}
 logConfiguration: is not valid YAML with the top-level key Configuration. Kafka [= cluster.version().line() =] logs with Log4j 2, so write the file in Log4j's YAML format
 [% else %]
 {{- else if not (regexMatch `[= logs.root =]` .) }}

@@ -174,7 +174,7 @@ Arguments: the value, its rule, its path, a context. With prune in the context, 
 {{- /* Removes the keys that umbrellaKeys lists, and writes each problem of that list in a line. Arguments: the values, known-values.yaml. */}}
 {{- define "[= prefix =].umbrellaKeys" }}
 {{- $values := first . }}
-{{- $own := concat (keys (last .).defaults (last .).renamed) (list "service.type" "umbrellaKeys" "valuesOf") }}
+{{- $own := concat (keys (last .).defaults (last .).renamed | sortAlpha) (list "service.type" "umbrellaKeys" "valuesOf") }}
 {{- range $path := ternary $values.umbrellaKeys list (kindIs "slice" $values.umbrellaKeys) | toStrings }}
 {{- $isOwn := false }}
 {{- range $own }}{{ $isOwn = or $isOwn (hasPrefix (print $path ".") (print . ".")) (hasPrefix (print . ".") $path) }}{{ end }}

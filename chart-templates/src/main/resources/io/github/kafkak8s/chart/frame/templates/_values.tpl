@@ -148,5 +148,10 @@ Argument: the root.
 {{- $_ := set . "hasInvalidValues" (ne $invalid "") }}
 {{- $_ := set . "valueProblems" $problems }}
 {{- $_ := set . "olderNames" $olderNames }}
+{{- /* Here, because rendering and checking such values would take long. */}}
+{{- with include "[= prefix =].sizeProblems" . | replace "\r" "" | splitList "\n" | compact }}
+{{- $all := concat . $.foreignProblems }}
+{{- fail (printf "%d problem(s)\n  %s." (len $all) (join ".\n  " $all)) }}
+{{- end }}
 {{- end }}
 {{- end }}

@@ -4,7 +4,7 @@
 {{- if ne (include "[= prefix =].digest" .) "[= digest =]" }}
 {{- fail "1 problem(s)\n  chart [= name =]: the umbrella chart contains a different chart with the same name, and Helm would mix up their templates. Rename one of the two descriptions. To keep the name of a running cluster, set fullnameOverride." }}
 {{- end }}
-{{- $problems := include "[= prefix =].problems" . | replace "\r" "" | splitList "\n" | compact | concat .foreignProblems }}
+{{- $problems := print (include "[= prefix =].problems" .) (include "[= prefix =].objectProblems" .) | replace "\r" "" | splitList "\n" | compact | concat .foreignProblems }}
 {{- /* Defaults stand in for refused keys of other charts: a comparison would report changes that nobody asked for. */}}
 {{- if and .Release.IsUpgrade (not .foreignProblems) }}
 {{- $problems = include "[= prefix =].upgrade" . | fromJsonArray | concat $problems }}

@@ -1,0 +1,55 @@
+{{- /* A text that is valid YAML, unchanged. The generator puts this before each fromYaml, which would return the error as data. */}}
+{{- define "[= prefix =].validYaml" }}
+{{- with (fromYaml .).Error }}{{ fail (print "1 problem(s)\n  values: result in invalid YAML (" . "). Remove unusual characters from them.") }}{{ end }}
+{{- . }}
+{{- end }}
+
+{{- /* The generator calls this instead of toYaml, which would return an empty text for some characters. */}}
+{{- define "[= prefix =].yaml" }}
+{{- with (toYaml .) }}{{ . }}{{ else }}
+{{- toJson . | regexFind `[^"]{0,10}[\x7f-\x9f\x{fffe}\x{ffff}]` | printf "1 problem(s)\n  values: the text %q contains a control character, which Helm cannot write as YAML. Remove the character." | fail }}
+{{- end }}
+{{- end }}
+
+{{- /* Values that are too large for the ConfigMap of the topics, or for a Helm release, each in a line. Argument: the root. */}}
+{{- define "[= prefix =].sizeProblems" }}
+{{- $text := toJson .Values }}
+{{- if gt (len $text) 200000 }}
+{{- $size := 0 }}
+{{- range include "[= prefix =].topics" . | fromJson }}{{ $size = add $size (len .) }}{{ end }}
+{{- if gt $size [= mostTopicText =] }}
+topics: have {{ $size }} characters of settings, but a ConfigMap holds at most 1 MiB. Use at most [= mostTopicText =], and set defaults in config instead
+{{- end }}
+{{- /* Templates cannot compress. Words that do not repeat are a lower limit, so the chart refuses no release that would fit. */}}
+{{- $words := dict }}
+{{- range regexFindAll "[A-Za-z0-9]{6,}" $text -1 }}{{ $_ := set $words . true }}{{ end }}
+{{- $size = keys $words | sortAlpha | join "" | len }}
+{{- $token := print "release-size:" .Release.Name }}
+{{- if and (gt $size 400000) (not (has $token (.Values.acceptedChanges | default list))) }}
+values: contain {{ $size }} bytes that do not repeat, too many for the Secret of 1 MiB in which Helm stores a release. Move large objects out of this release. With Argo CD, or if Helm stores its releases in SQL, add {{ $token }} to acceptedChanges
+{{- end }}
+{{- end }}
+{{- end }}
+
+{{- /* Objects that Kubernetes would reject for their size, each in a line. Only large values can cause that. Argument: the root. */}}
+{{- define "[= prefix =].objectProblems" }}
+{{- if gt (toJson .Values | len) 50000 }}
+{{- range $template := list[% for template in objectTemplates %] "[= template =]"[% endfor %] }}
+{{- range include (print $.Template.BasePath "/" $template) $ | replace "\r" "" | splitList "\n---\n" }}
+{{- if gt (len .) 1048576 }}
+{{- $object := fromYaml . }}
+{{- $data := 0 }}
+{{- if has $object.kind (list "ConfigMap" "Secret") }}
+{{- range $field, $isEncoded := dict "data" (eq $object.kind "Secret") "binaryData" true "stringData" false }}
+{{- range get $object $field | default dict }}{{ $data = add $data (div (mul (toString . | len) (ternary 3 4 $isEncoded)) 4) }}{{ end }}
+{{- end }}
+{{- end }}
+{{- $size := toJson $object | len }}
+{{- if or (gt $data 1048576) (gt $size 1572864) }}
+{{ $object.kind }} {{ $object.metadata.name }}: would have {{ $size }} bytes, but Kubernetes allows 1.5 MiB for an object, and 1 MiB for the data of a ConfigMap or Secret. Shorten the values that this object contains
+{{- end }}
+{{- end }}
+{{- end }}
+{{- end }}
+{{- end }}
+{{- end }}
