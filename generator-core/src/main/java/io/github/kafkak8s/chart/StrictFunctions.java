@@ -15,9 +15,10 @@ final class StrictFunctions {
             Pattern.compile("(?s)\\{\\{-? ?/\\*.*?\\*/|(\\{\\{(?:" + TEXT + "|[^\"`}]++)*+}})");
 
     /** A call with {@code .Error} behind it handles the error itself. */
-    private static final Pattern CALL = Pattern.compile(TEXT
-            + "|\\(fromYaml \\.\\)\\.Error|\\(toYaml \\.\\)"
-            + "|(?<![\\w.$])(?<function>\\| fromYaml\\b|fromYaml [.$][\\w.]*|from(?:Json|Yaml)(?:Array)?\\b|toYaml\\b)");
+    private static final Pattern CALL = Pattern.compile(
+            TEXT
+                    + "|\\(fromYaml \\.\\)\\.Error|\\(toYaml \\.\\)"
+                    + "|(?<![\\w.$])(?<function>\\| fromYaml\\b|fromYaml [.$][\\w.]*|from(?:Json|Yaml)(?:Array)?\\b|toYaml\\b)");
 
     private StrictFunctions() {}
 
@@ -41,7 +42,8 @@ final class StrictFunctions {
             case "fromJson", "fromJsonArray" -> "mustFromJson";
             case "| fromYaml" -> "| " + valid + " | fromYaml";
             case "toYaml" -> "include \"" + prefix + ".yaml\"";
-            default -> throw new IllegalStateException("a template ignores the errors of " + call + ". Write \"| fromYaml\"");
+            default ->
+                throw new IllegalStateException("a template ignores the errors of " + call + ". Write \"| fromYaml\"");
         };
     }
 }

@@ -27,10 +27,14 @@ class LimitsTest {
     @Test
     void tooManyTopicsAreRefused() throws IOException {
         Map<String, Object> config = Map.of(
-                "retention.ms", 604_800_000,
-                "cleanup.policy", "compact,delete",
-                "max.message.bytes", 2_000_000,
-                "message.timestamp.type", "LogAppendTime");
+                "retention.ms",
+                604_800_000,
+                "cleanup.policy",
+                "compact,delete",
+                "max.message.bytes",
+                2_000_000,
+                "message.timestamp.type",
+                "LogAppendTime");
         List<?> topics = IntStream.range(0, 9000)
                 .mapToObj(number -> Map.of("name", "orders-" + number, "config", config))
                 .toList();
@@ -59,15 +63,25 @@ class LimitsTest {
     void anObjectThatHelmCannotWriteDoesNotVanish() throws IOException {
         String values = "extraObjects: [{apiVersion: v1, kind: ConfigMap, metadata: {name: a}, data: {a: \"b\\x7f\"}}]";
 
-        assertThat(ChartFolder.of(READY, folder).render("kafka", "kafka", values).refusal())
+        assertThat(ChartFolder.of(READY, folder)
+                        .render("kafka", "kafka", values)
+                        .refusal())
                 .contains("\"b\\x7f\" contains a control character");
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"\"{\" | fromJson", "fromJsonArray \"[\"", "\"a: [\" | fromYaml", "with \"a: [\" }}{{ fromYaml . }}{{ end"})
+    @ValueSource(
+            strings = {
+                "\"{\" | fromJson",
+                "fromJsonArray \"[\"",
+                "\"a: [\" | fromYaml",
+                "with \"a: [\" }}{{ fromYaml . }}{{ end"
+            })
     void aParserStopsHelm(String action) throws IOException {
         Map<String, String> files = new TreeMap<>(ChartFolder.files(READY));
-        files.put("templates/_new.tpl", StrictFunctions.in("{{ define \"new\" }}{{ " + action + " }}{{ end }}", "kafka-k8s.kafka"));
+        files.put(
+                "templates/_new.tpl",
+                StrictFunctions.in("{{ define \"new\" }}{{ " + action + " }}{{ end }}", "kafka-k8s.kafka"));
         files.put("templates/new.yaml", "{{ $_ := include \"new\" . }}");
 
         assertThat(ChartFolder.of(files, folder).render("kafka", "kafka", "{}").refusal())
@@ -77,28 +91,40 @@ class LimitsTest {
     @Test
     void everyTemplateIsStrict() {
         ChartFolder.files(READY).forEach((name, text) -> {
-            String rest = text.replaceAll("validYaml\" \\| fromYaml|fromYaml \\(include \\S+validYaml|\\(fromYaml \\.\\)\\.Error", "")
+            String rest = text.replaceAll(
+                            "validYaml\" \\| fromYaml|fromYaml \\(include \\S+validYaml|\\(fromYaml \\.\\)\\.Error", "")
                     .replace("with (toYaml .) }}{{ . }}{{ else }}", "")
                     .replaceAll("(?s)/\\*.*?\\*/", "");
             assertThat(rest).as(name).doesNotContain("fromJson", "fromYaml", "toYaml");
         });
-        assertThatThrownBy(() -> StrictFunctions.in("{{ fromYamlArray . }}", "a")).hasMessageContaining("fromYamlArray");
+        assertThatThrownBy(() -> StrictFunctions.in("{{ fromYamlArray . }}", "a"))
+                .hasMessageContaining("fromYamlArray");
     }
 
     @Test
     void textsStayAsTheyAre() {
-        String template = "a: fromJson {{ \"{{\" }} toYaml }} {{ quote \"}} fromJson\" }} {{/* toYaml */}} {{ .Values.toYaml }}";
+        String template =
+                "a: fromJson {{ \"{{\" }} toYaml }} {{ quote \"}} fromJson\" }} {{/* toYaml */}} {{ .Values.toYaml }}";
 
         assertThat(StrictFunctions.in(template, "a")).isEqualTo(template);
     }
 
     private static Map<String, Object> configMap(String text) {
         Map<String, Object> object = Map.of(
-                "apiVersion", "v1", "kind", "ConfigMap", "metadata", Map.of("name", "large"), "data", Map.of("a", text));
+                "apiVersion",
+                "v1",
+                "kind",
+                "ConfigMap",
+                "metadata",
+                Map.of("name", "large"),
+                "data",
+                Map.of("a", text));
         return new TreeMap<>(Map.of("extraObjects", List.of(object)));
     }
 
     private String refusal(Map<String, Object> values) throws IOException {
-        return ChartFolder.of(READY, folder).render("kafka", "kafka", Json.line(values)).refusal();
+        return ChartFolder.of(READY, folder)
+                .render("kafka", "kafka", Json.line(values))
+                .refusal();
     }
 }

@@ -72,7 +72,9 @@ class OlderValuesTest {
                 .yaml();
 
         assertThat(published).contains("type: LoadBalancer");
-        assertThat(ComparableObjects.of(new HelmRun.Outcome(published, "").withoutWarnings().replace("type: LoadBalancer", "type: ClusterIP")))
+        assertThat(ComparableObjects.of(new HelmRun.Outcome(published, "")
+                        .withoutWarnings()
+                        .replace("type: LoadBalancer", "type: ClusterIP")))
                 .isEqualTo(
                         ComparableObjects.of(chart.render("shop", "web", "{}").yaml()));
     }

@@ -4,28 +4,28 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.kafkak8s.Generator;
+import io.github.kafkak8s.chart.values.trees.Trees;
 import io.github.kafkak8s.model.Brokers;
 import io.github.kafkak8s.model.KRaft;
 import io.github.kafkak8s.model.KafkaCluster;
 import io.github.kafkak8s.model.provisioning.Topic;
+import io.github.kafkak8s.yaml.Json;
+import io.github.kafkak8s.yaml.Yaml;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.util.Base64;
-import java.util.Map;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.zip.Deflater;
 import java.util.zip.DeflaterOutputStream;
-import org.junit.jupiter.api.io.TempDir;
-import io.github.kafkak8s.yaml.Json;
-import io.github.kafkak8s.yaml.Yaml;
-import io.github.kafkak8s.chart.values.trees.Trees;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** docs/chart.md promises how much fits into the Secret of a Helm release. */
 @Tag("thorough")
@@ -53,17 +53,24 @@ class ReleaseSizeTest {
             cluster = cluster.brokerPool("p" + pool, Brokers.of(1).firstNodeId(100 * pool));
         }
 
-        assertThat(releaseBytes(Generator.chart(cluster, ChartFolder.INFO), Map.of())).isLessThan(SECRET_BYTES);
+        assertThat(releaseBytes(Generator.chart(cluster, ChartFolder.INFO), Map.of()))
+                .isLessThan(SECRET_BYTES);
     }
 
     @Test
     void theReadyMadeChartLeavesRoom() throws IOException {
-        Map<String, Object> values = new TreeMap<>(Trees.map(Yaml.readAll(ALL_SWITCHES).get(0)));
+        Map<String, Object> values =
+                new TreeMap<>(Trees.map(Yaml.readAll(ALL_SWITCHES).get(0)));
         values.put(
                 "topics",
                 IntStream.range(0, 500)
                         .mapToObj(number -> Map.of(
-                                "name", "shop.orders-" + number, "partitions", 6, "config", Map.of("retention.ms", 604_800_000)))
+                                "name",
+                                "shop.orders-" + number,
+                                "partitions",
+                                6,
+                                "config",
+                                Map.of("retention.ms", 604_800_000)))
                         .toList());
         values.put(
                 "users",

@@ -266,7 +266,8 @@ class SchemaTest {
             }
             assertThat(chart.render(combination).refusal()).isEmpty();
             assertThat(ChartFolder.of(base, folder).render(combination).refusal())
-                    .doesNotContain(", but must be ", ": must be ", ": is missing. Add it", ": is not a valid name here");
+                    .doesNotContain(
+                            ", but must be ", ": must be ", ": is missing. Add it", ": is not a valid name here");
         }
         assertThat(most).isGreaterThan(2);
     }

@@ -243,6 +243,7 @@ class UmbrellaTest {
 
         HelmRun.Outcome refused = HelmRun.template(folder.resolve("umbrella"), "shop", "web", Optional.empty());
 
-        assertThat(refused.refusal()).contains("replicaCounts: is not a value of this chart. Did you mean replicaCount?");
+        assertThat(refused.refusal())
+                .contains("replicaCounts: is not a value of this chart. Did you mean replicaCount?");
     }
 }

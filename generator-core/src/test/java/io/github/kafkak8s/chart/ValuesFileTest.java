@@ -77,7 +77,8 @@ class ValuesFileTest {
             Object standard = value.lens().standard();
             assertThat(Yaml.write(at(file, value.path())))
                     .as(value.path())
-                    .isEqualTo(Yaml.write(value.path().equals("controller.replicaCount") ? standard.toString() : standard));
+                    .isEqualTo(Yaml.write(
+                            value.path().equals("controller.replicaCount") ? standard.toString() : standard));
         });
     }
 

@@ -35,7 +35,8 @@ final class ValuesFile {
                 }
                 indent += "  ";
             }
-            // Helm merges the user's values into the defaults. Only the quotes let _other-charts.tpl tell the two apart.
+            // Helm merges the user's values into the defaults. Only the quotes let _other-charts.tpl tell the two
+            // apart.
             Object standard = value.lens().standard();
             Object written = path.equals("controller.replicaCount") ? standard.toString() : standard;
             add(lines, indent, value.doc(), lines(Map.of(value.key(), written)));

@@ -51,12 +51,12 @@ Argument: the path so far, the keys below it, the rows of known-values.yaml, the
 {{- $value := index . 1 }}
 {{- /* Bitnami's chart protects large numbers from Helm with underscores. */}}
 {{- if and (kindIs "string" $value) (regexMatch "^_[0-9_]+$" $value) }}{{ $value = replace "_" "" $value }}{{ end }}
-{{- $keys := regexFind "[A-Za-z.]+ to VALUE" $hint | trimSuffix " to VALUE" | splitList "." | compact }}
-{{- with regexFind "[a-z.]+: VALUE" $hint }}{{ $keys = trimSuffix ": VALUE" . | list "config" }}{{ end }}
+{{- $names := regexFind "[A-Za-z.]+ to VALUE" $hint | trimSuffix " to VALUE" | splitList "." | compact }}
+{{- with regexFind "[a-z.]+: VALUE" $hint }}{{ $names = trimSuffix ": VALUE" . | list "config" }}{{ end }}
 {{- $tree := $value }}
-{{- range reverse $keys }}{{ $tree = dict . $tree }}{{ end }}
+{{- range reverse $names }}{{ $tree = dict . $tree }}{{ end }}
 {{- $text := toJson $value }}
-{{- with and $keys (include "[= prefix =].check" (list $tree (last .).rules "" (last .))) }}
+{{- with and $names (include "[= prefix =].check" (list $tree (last .).rules "" (last .))) }}
 {{- $text = regexFind "must be .*" . | trimPrefix "must be " | printf "(%s)" }}
 {{- end }}
 {{- replace "VALUE" $text $hint }}

@@ -102,8 +102,8 @@ Arguments: the value, its rule, its path, a context. With prune in the context, 
 {{- $rules := list }}
 {{- if hasKey ($rule.properties | default dict) $key }}{{ $rules = get $rule.properties $key | list }}{{ end }}
 {{- if not (and $rules (hasKey $context.defaults $path) (deepEqual $value (get $context.defaults $path))) }}
-{{- range $keys, $ofKeys := $rule.patternProperties }}
-{{- if regexMatch $keys $key }}{{ $rules = append $rules $ofKeys }}{{ end }}
+{{- range $pattern, $ofKeys := $rule.patternProperties }}
+{{- if regexMatch $pattern $key }}{{ $rules = append $rules $ofKeys }}{{ end }}
 {{- end }}
 {{- if and (not $rules) (hasKey $rule "additionalProperties") }}
 {{- if $rule.additionalProperties }}{{ $rules = list $rule.additionalProperties }}{{ else }}

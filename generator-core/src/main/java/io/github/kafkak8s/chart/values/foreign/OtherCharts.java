@@ -63,7 +63,8 @@ public final class OtherCharts {
                 section += name + ".";
             }
         });
-        bySection.forEach((section, names) -> Schemas.allow("^(" + String.join("|", names) + ")$", Map.of(), find(root, section)));
+        bySection.forEach((section, names) ->
+                Schemas.allow("^(" + String.join("|", names) + ")$", Map.of(), find(root, section)));
         refuseDigest(find(root, "image.tag"));
     }
 

@@ -45,11 +45,13 @@ public final class Affinity {
                 "labelSelector", Schemas.closed(labelSelector),
                 "nodeSelectorTerm", Schemas.closed(nodeSelectorTerm),
                 "labelRequirements", requirements(label, Schemas.labelValue(), "In", "NotIn", "Exists", "DoesNotExist"),
-                "nodeRequirements", requirements(label, Schemas.TEXT, "In", "NotIn", "Exists", "DoesNotExist", "Gt", "Lt"));
+                "nodeRequirements",
+                        requirements(label, Schemas.TEXT, "In", "NotIn", "Exists", "DoesNotExist", "Gt", "Lt"));
     }
 
     /** As the API server wants them: it refuses a pod only when the release has changed other objects already. */
-    private static Map<String, Object> requirements(Map<String, Object> key, Map<String, Object> value, String... operators) {
+    private static Map<String, Object> requirements(
+            Map<String, Object> key, Map<String, Object> value, String... operators) {
         Map<String, Object> fields = Schemas.ordered(
                 "key", key,
                 "operator", Schemas.choice(List.of(operators)),
