@@ -16,7 +16,7 @@ public enum ChartSwitch {
      */
     CONTROLLERS,
     /**
-     * Adds {@code tls.enabled} for TLS, SCRAM logins and ACLs, and the values {@code users} and {@code superUsers}. Requires the default
+     * Adds {@code tls.enabled} for TLS, SCRAM logins and ACLs, and values for users and for the protocol of each listener. Requires the default
      * listener {@code client} on port 9092 as the only one, and no applications, test clients or companions.
      */
     TLS,
@@ -33,5 +33,15 @@ public enum ChartSwitch {
      * Adds {@code storage.persistent}. If it is false, all pods store their data in emptyDir volumes, and lose it when they are deleted.
      * Requires one claim for each pod.
      */
-    EMPTY_DIR
+    EMPTY_DIR,
+    /**
+     * Adds {@code extraVolumes}, {@code extraVolumeMounts}, {@code initContainers}, {@code sidecars}, {@code jvmOptions} and
+     * {@code ephemeral-storage} for brokers and controllers, and {@code podSecurityContext} for all pods. If the description adds
+     * containers, volumes or JVM options to some pods itself, the chart leaves out the corresponding values.
+     */
+    POD_EXTRAS,
+    /** Adds {@code strictSpread} over zones. Unless the description has racks, also adds {@code rack.enabled} for racks from zones. */
+    ZONES,
+    /** Adds {@code companions.kafbatUi.enabled} for a web UI. */
+    KAFBAT_UI
 }

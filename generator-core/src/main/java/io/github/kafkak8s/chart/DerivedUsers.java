@@ -36,7 +36,7 @@ final class DerivedUsers {
         for (Listener listener : layout.clientListeners()) {
             List<String> described = Login.namespaces(layout, listener);
             if (isValue && !listener.isOutside()) {
-                all.peers(listener.name(), all.include("userNamespaces") + " | fromJson | values");
+                all.peers(listener.name(), all.include("clientNamespaces") + " | fromJsonArray");
             } else if (!described.isEmpty()) {
                 all.peers(listener.name(), "list \"" + String.join("\" \"", described) + "\"");
             }

@@ -98,6 +98,9 @@ final class DerivedValues {
         if (layout.isWithKRaft() && base.clusterId().isEmpty()) {
             row("clusterId", "$", Type.TEXT, Names::clusterId);
         }
+        if (helm.isValue("service.name")) {
+            rows.add(new Derived<>("include \"" + prefix + ".bootstrap\" $", "name of the bootstrap Service", Type.LABEL, Names::bootstrapService));
+        }
         if (layout.hasAcls()) {
             row(
                     "superUsers",

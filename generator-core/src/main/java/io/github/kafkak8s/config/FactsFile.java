@@ -29,6 +29,10 @@ public final class FactsFile {
         if (podSet.isWithKRaft()) {
             facts.put(Fact.CLUSTER_ID.key(), Names.clusterId(podSet.cluster()));
         }
+        if (podSet.kind() == PodSet.Kind.BROKER) {
+            // Helm can then find the running Service without the permission to list Services.
+            facts.put("bootstrap-service", Names.bootstrapService(podSet.cluster()));
+        }
         return PropertiesText.of(facts);
     }
 

@@ -235,6 +235,18 @@ public final class Layout {
         return hasCertificates() && cluster.security().acls();
     }
 
+    /** Whether ACLs exist, but the description exempts the clients of plaintext listeners from them. */
+    public boolean exemptsAnonymous() {
+        return hasAcls()
+                && clientListeners().stream()
+                        .anyMatch(listener -> listener.protocol() == SecurityProtocol.PLAINTEXT && listener.openAccepted() && !listener.isOutside());
+    }
+
+    /** Whether ACLs deny every request of a client that does not log in. */
+    public boolean deniesAnonymous() {
+        return hasAcls() && cluster.security().step().isEmpty() && !exemptsAnonymous();
+    }
+
     /** Whether generated ZooKeeper servers have TLS. */
     public boolean isZooKeeperEncrypted() {
         return zooKeeper

@@ -67,8 +67,7 @@ public record Login(String key, Layout layout, Application application, Listener
 
     /** Whether a companion has a user: not if it never asks Kafka, or nobody logs in. */
     public boolean isNeeded() {
-        boolean closed = layout.hasAcls() && layout.cluster().security().step().isEmpty();
-        return !application.uses().isEmpty() && (user().isPresent() || closed);
+        return application.hasPermissions() && (user().isPresent() || layout.deniesAnonymous());
     }
 
     private static Login of(String key, Layout layout, Application application) {
@@ -90,22 +89,18 @@ public record Login(String key, Layout layout, Application application, Listener
                                         && listener.tokens().isPresent())
                                 .findFirst()))
                 .or(() -> listeners.stream()
-                        .filter(listener -> !listener.isOutside() && !isInherited(listener))
+                        .filter(listener -> !listener.isOutside() && !listener.isInherited())
                         // Where there are ACLs, clients without a login may do nothing.
                         // Without an OAuth client, the Job cannot complete a login with tokens.
                         .max(Comparator.<Listener, Boolean>comparing(
-                                        listener -> layout.hasAcls() == listener.isEncrypted())
+                                        listener -> layout.hasAcls() == (listener.isEncrypted() || listener.isScram()))
                                 .thenComparing(listener -> listener.tokens().isEmpty())))
                 .orElse(listeners.get(0));
     }
 
     /** Whether it would have to log in without TLS, for which there are no Secrets of applications. */
     public boolean isInherited() {
-        return isInherited(listener);
-    }
-
-    private static boolean isInherited(Listener listener) {
-        return listener.protocol() == SecurityProtocol.SASL_PLAINTEXT;
+        return listener.isInherited();
     }
 
     /** The Secret that the application mounts. */
@@ -136,7 +131,7 @@ public record Login(String key, Layout layout, Application application, Listener
     /** The namespaces that the applications of a listener name, in the order of the alphabet. */
     public static List<String> namespaces(Layout layout, Listener listener) {
         return layout.cluster().provisioning().applications().stream()
-                .filter(application -> application.namespace().isPresent())
+                .filter(application -> application.namespace().isPresent() && !listener.isOutside())
                 .filter(application -> listener(layout, application).name().equals(listener.name()))
                 .map(application -> application.namespace().orElseThrow())
                 .distinct()
@@ -191,8 +186,9 @@ public record Login(String key, Layout layout, Application application, Listener
     /** Its user, as ACLs name it; none where nobody logs in. */
     public Optional<String> user() {
         return switch (listener.protocol()) {
+            case PLAINTEXT -> Optional.empty();
             // Rules refuse applications at listeners with inherited logins.
-            case PLAINTEXT, SASL_PLAINTEXT -> Optional.empty();
+            case SASL_PLAINTEXT -> Optional.of(application.name()).filter(name -> listener.isScram());
             case SASL_SSL ->
                 application.oauthClient().flatMap(OAuthClient::user).or(() -> Optional.of(application.name()));
             // Another CA may sign for any subject: TlsConfig sets its users apart.

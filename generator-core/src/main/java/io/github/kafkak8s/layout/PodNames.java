@@ -35,8 +35,10 @@ public final class PodNames {
     /** The volume that covers unused paths of images. */
     public static final String IMAGE_VOLUMES = "image-volumes";
 
-    private static final Set<String> CONTAINERS = Set.of(KAFKA, ZOOKEEPER, JMX_EXPORTER, COPY_JMX_EXPORTER, ZONE);
-    private static final Pattern VOLUMES = Pattern.compile(String.join(
+    /** The names of the generator's containers. */
+ public static final Set<String> CONTAINERS = Set.of(KAFKA, ZOOKEEPER, JMX_EXPORTER, COPY_JMX_EXPORTER, ZONE);
+    /** Matches the names of the generator's volumes. */
+ public static final Pattern VOLUMES = Pattern.compile(String.join(
             "|",
             CONFIG,
             DATA,

@@ -152,7 +152,7 @@ final class ClientPage {
     private static void users(Page page, Layout layout) {
         PodSet brokers = layout.brokers();
         String commands = TextFile.of(ClientPage.class, "users.md")
-                .when("SCRAM", encrypted(layout).anyMatch(Listener::isScram))
+                .when("SCRAM", layout.clientListeners().stream().anyMatch(Listener::isScram))
                 .when("ACLS", layout.hasAcls())
                 .with("NAMESPACE", layout.cluster().namespace().name())
                 .with("BROKER", brokers.pod(0))
@@ -165,6 +165,9 @@ final class ClientPage {
         }
         if (!layout.hasAcls()) {
             return;
+        }
+        if (layout.exemptsAnonymous()) {
+            page.text("ACLs do not restrict the clients of listeners without authentication.");
         }
         for (Listener listener : layout.clientListeners()) {
             if (listener.protocol() == SecurityProtocol.SSL

@@ -159,7 +159,10 @@ final class TopicPage {
     }
 
     private static String rights(Login login) {
-        List<String> rights = new ArrayList<>();
+        if (login.application().hasFullAccess()) {
+ return "full access";
+ }
+ List<String> rights = new ArrayList<>();
         for (Use use : Use.values()) {
             if (!login.application().uses(use).isEmpty()) {
                 rights.add(MAY.get(use) + " `"

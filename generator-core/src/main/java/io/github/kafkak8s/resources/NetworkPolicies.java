@@ -126,6 +126,11 @@ public final class NetworkPolicies {
                 .build();
     }
 
+    /** The rule that opens the ports of added containers to all clients. */
+    public static NetworkPolicyIngressRule ofAddedPorts(PodSet podSet) {
+        return rule(Port.of(podSet.group().pods().additions()), List.of());
+    }
+
     private static List<NetworkPolicyIngressRule> rules(PodSet podSet) {
         Layout layout = podSet.layout();
         NetworkPeer brokers = pods(Labels.brokers(podSet.cluster()));
@@ -156,7 +161,7 @@ public final class NetworkPolicies {
             }
         }
         rules.add(rule(Port.of(JmxExporter.of(podSet)), List.of()));
-        rules.add(rule(Port.of(podSet.group().pods().additions()), List.of()));
+        rules.add(ofAddedPorts(podSet));
         for (Companion<?> companion : CompanionPods.beside(podSet)) {
             rules.addAll(of(companion, Port.of(CompanionPods.sidecar(layout, companion))));
         }

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 
 /** The JVM options of a main container, as the environment variables that the scripts of its image read. */
-final class JvmOptions {
+public final class JvmOptions {
     private static final String PERFORMANCE = "KAFKA_JVM_PERFORMANCE_OPTS";
     private static final String FURTHER = "KAFKA_OPTS";
 
@@ -46,6 +46,11 @@ final class JvmOptions {
             variables.put(FURTHER, String.join(" ", further));
         }
         return variables;
+    }
+
+    /** The content of {@code KAFKA_OPTS}. */
+    public static String ofKafka(PodSet podSet) {
+        return of(podSet).getOrDefault(FURTHER, "");
     }
 
     /** The defaults of kafka-run-class.sh, with another garbage collector. */

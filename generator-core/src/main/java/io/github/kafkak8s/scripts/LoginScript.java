@@ -39,7 +39,7 @@ public final class LoginScript {
     }
 
     /** Gives a missing JAAS entry a default without users, and escapes each password. */
-    private static String plainVariables(List<Listener> listeners) {
+    public static String plainVariables(List<Listener> listeners) {
         StringBuilder lines = new StringBuilder();
         for (Listener listener : listeners) {
             if (PlainLogins.hasJaasEntry(listener)) {

@@ -69,6 +69,12 @@ final class Acls {
         add(acls, application, "owns", ResourceType.TOPIC, AclOperation.ALL);
         add(acls, application, "describes", ResourceType.TOPIC, AclOperation.DESCRIBE, AclOperation.DESCRIBE_CONFIGS);
         add(acls, application, "describes", ResourceType.GROUP, AclOperation.DESCRIBE);
+        if (application.is("full.access")) {
+            acls.add(allow(application.get("user"), CLUSTER, AclOperation.ALL));
+            for (ResourceType type : List.of(ResourceType.TOPIC, ResourceType.GROUP, ResourceType.TRANSACTIONAL_ID)) {
+                acls.add(allow(application.get("user"), new ResourcePattern(type, ALL, PatternType.LITERAL), AclOperation.ALL));
+            }
+        }
         if (application.list("describes").contains(ALL)) {
             acls.add(allow(application.get("user"), CLUSTER, AclOperation.DESCRIBE));
             acls.add(allow(application.get("user"), CLUSTER, AclOperation.DESCRIBE_CONFIGS));

@@ -141,8 +141,12 @@ final class Applications {
                 changes.put(CLUSTER, cluster);
             }
             changes.entrySet().removeIf(key -> key.getValue().equals(secret.get(key.getKey())));
-            boolean isNew = password != null && !passwords.fits(application.get("user"), settings);
-            if (isNew && !passwords.fitsOnlySha256(application.get("user"), settings)) {
+            Map<String, String> trial = new TreeMap<>(settings);
+            if (application.get("login.servers") != null) {
+                trial.put("bootstrap.servers", application.get("login.servers"));
+            }
+            boolean isNew = password != null && !passwords.fits(application.get("user"), trial);
+            if (isNew && !passwords.fitsOnlySha256(application.get("user"), trial)) {
                 refuseStrangers(
                         application.get("user"),
                         passwords.mechanisms(application.get("user")).contains(ScramMechanism.SCRAM_SHA_512)

@@ -1,5 +1,7 @@
 package io.github.kafkak8s.provisioner;
 
+import org.apache.kafka.common.KafkaFuture;
+import java.time.Duration;
 import static org.apache.kafka.clients.admin.ScramMechanism.SCRAM_SHA_256;
 import static org.apache.kafka.clients.admin.ScramMechanism.SCRAM_SHA_512;
 
@@ -23,6 +25,7 @@ import org.apache.kafka.common.errors.UnsupportedSaslMechanismException;
 final class Passwords {
     private static final int ITERATIONS = 8192;
     private static final String LOGIN_MILLIS = "20000";
+    private static final long POLL_MILLIS = 50;
     /** SCRAM-SHA-512 changes last. Its login decides whether a password is set, so the next run completes an interrupted change. */
     private static final List<ScramMechanism> MECHANISMS = List.of(SCRAM_SHA_256, SCRAM_SHA_512);
 
@@ -57,27 +60,44 @@ final class Passwords {
     }
 
     /** Whether a user can log in with this configuration, which is for SCRAM-SHA-512. */
-    boolean fits(String user, Map<String, String> client) {
+    boolean fits(String user, Map<String, String> client) throws InterruptedException {
         return has(user, SCRAM_SHA_512) && logsIn(client);
     }
 
     /** Whether a user has only a SCRAM-SHA-256 password, and the configuration contains that password. */
-    boolean fitsOnlySha256(String user, Map<String, String> client) {
+    boolean fitsOnlySha256(String user, Map<String, String> client) throws InterruptedException {
         Map<String, String> settings = new HashMap<>(client);
         settings.put("sasl.mechanism", SCRAM_SHA_256.mechanismName());
         return mechanisms(user).equals(List.of(SCRAM_SHA_256)) && logsIn(settings);
     }
 
-    private static boolean logsIn(Map<String, String> client) {
+    private static boolean logsIn(Map<String, String> client) throws InterruptedException {
         Map<String, Object> settings = new HashMap<>(client);
         settings.put("default.api.timeout.ms", LOGIN_MILLIS);
         settings.put("request.timeout.ms", LOGIN_MILLIS);
-        try (Admin login = Admin.create(settings)) {
-            Answers.get(login.describeCluster().clusterId());
+        Admin login = Admin.create(settings);
+        try {
+            // The answer itself comes from an advertised address, which the Job may not reach.
+            KafkaFuture<String> answer = login.describeCluster().clusterId();
+            while (!answer.isDone()) {
+                if (isAuthenticated(login)) {
+                    return true;
+                }
+                Thread.sleep(POLL_MILLIS);
+            }
+            Answers.get(answer);
             return true;
         } catch (SaslAuthenticationException | UnsupportedSaslMechanismException e) {
             return false;
+        } finally {
+            login.close(Duration.ZERO);
         }
+    }
+
+    private static boolean isAuthenticated(Admin login) {
+        return login.metrics().values().stream()
+                .anyMatch(metric -> metric.metricName().name().equals("successful-authentication-total")
+                        && ((Number) metric.metricValue()).doubleValue() > 0);
     }
 
     /** Sets passwords for SCRAM-SHA-512, and replaces existing SCRAM-SHA-256 passwords, which would otherwise stay valid. */

@@ -104,7 +104,8 @@ public record KafbatUi(CompanionSettings settings, String loginSecret, Optional<
     /** What it needs of its Secret. */
     private static List<String> keys(ClusterAccess cluster) {
         return switch (cluster.protocol()) {
-            case PLAINTEXT, SASL_PLAINTEXT -> List.of();
+            case PLAINTEXT -> List.of();
+            case SASL_PLAINTEXT -> cluster.user().isPresent() ? List.of("password") : List.of();
             case SASL_SSL -> List.of("ca.crt", cluster.tokenSettings().isEmpty() ? "password" : JAAS);
             case SSL -> List.of("ca.crt", "tls.crt", "tls.key");
         };
@@ -123,29 +124,26 @@ public record KafbatUi(CompanionSettings settings, String loginSecret, Optional<
                     readOnly: true
                     bootstrapServers: "%s"
                 """.formatted(cluster.clusterName(), cluster.bootstrapServers());
+        String scram = """
+                      sasl.mechanism: SCRAM-SHA-512
+                      sasl.jaas.config: ${login}
+                login: org.apache.kafka.common.security.scram.ScramLoginModule required username="%s" password="${KAFKA_PASSWORD}";
+                """.formatted(cluster.user().orElse(""));
+        String trust = """
+                ssl.truststore.type: PEM
+                ssl.truststore.certificates: ${KAFKA_CA_CRT}
+                """.indent(6);
         String properties = switch (cluster.protocol()) {
-            case PLAINTEXT, SASL_PLAINTEXT -> "";
-            case SASL_SSL ->
-                !cluster.tokenSettings().isEmpty()
-                        ? withTokens(cluster)
-                        : """
-                          sasl.mechanism: SCRAM-SHA-512
-                          sasl.jaas.config: ${login}
-                    login: org.apache.kafka.common.security.scram.ScramLoginModule required username="%s" password="${KAFKA_PASSWORD}";
-                    """.formatted(cluster.user().orElse(""));
-            case SSL -> """
-                          ssl.keystore.type: PEM
-                          ssl.keystore.certificate.chain: ${KAFKA_TLS_CRT}
-                          ssl.keystore.key: ${KAFKA_TLS_KEY}
-                    """;
+            case PLAINTEXT -> "";
+            case SASL_PLAINTEXT -> cluster.user().isPresent() ? scram : "";
+            case SASL_SSL -> trust + (cluster.tokenSettings().isEmpty() ? scram : withTokens(cluster));
+            case SSL -> trust + """
+                    ssl.keystore.type: PEM
+                    ssl.keystore.certificate.chain: ${KAFKA_TLS_CRT}
+                    ssl.keystore.key: ${KAFKA_TLS_KEY}
+                    """.indent(6);
         };
-        return new TreeMap<>(
-                Map.of(FILE, properties.isEmpty() ? text : text + """
-                    properties:
-                      security.protocol: %s
-                      ssl.truststore.type: PEM
-                      ssl.truststore.certificates: ${KAFKA_CA_CRT}
-                """.formatted(cluster.protocol()) + properties));
+        return new TreeMap<>(Map.of(FILE, properties.isEmpty() ? text : text + "    properties:\n      security.protocol: " + cluster.protocol() + "\n" + properties));
     }
 
     @Override

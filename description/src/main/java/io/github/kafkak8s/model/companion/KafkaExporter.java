@@ -82,7 +82,7 @@ public record KafkaExporter(CompanionSettings settings, String groups, String to
         // Fifty partitions each, and nobody's records.
         options.add("--topic.exclude=^__");
         options.add("--web.listen-address=:" + PORT);
-        if (cluster.protocol() != SecurityProtocol.PLAINTEXT) {
+        if (cluster.protocol() == SecurityProtocol.SSL || cluster.protocol() == SecurityProtocol.SASL_SSL) {
             options.add("--tls.enabled");
             options.add("--tls.ca-file=" + ClusterAccess.CREDENTIALS + "/ca.crt");
         }

@@ -23,6 +23,7 @@ import java.util.Optional;
  * @param plainUsers the users that may log in with the {@code PLAIN} mechanism
  * @param scramSha256Accepted whether a SCRAM listener also accepts {@code SCRAM-SHA-256}
  * @param kafkaName the name in Kafka's configuration; empty for {@code name} in capital letters
+ * @param scramWithoutTlsAccepted whether the listener is a {@link #scramWithoutTls} listener
  * @see <a href="https://kafka.apache.org/documentation/#listener_configuration">Kafka: Listener Configuration</a>
  */
 public record Listener(
@@ -36,7 +37,8 @@ public record Listener(
         Optional<Tokens> tokens,
         Optional<PlainUsers> plainUsers,
         boolean scramSha256Accepted,
-        Optional<String> kafkaName) {
+        Optional<String> kafkaName,
+        boolean scramWithoutTlsAccepted) {
     /**
      * The clients that may connect to a listener.
      *
@@ -47,6 +49,13 @@ public record Listener(
             named.forEach(peer -> Objects.requireNonNull(peer, "one of listener.peers is null"));
             named = List.copyOf(named);
         }
+    }
+
+    /** For programs that were compiled without {@code scramWithoutTlsAccepted}. */
+    public Listener(
+            String name, int port, SecurityProtocol protocol, Access access, Optional<Peers> allowed, Optional<Certificates> certificates,
+            boolean openAccepted, Optional<Tokens> tokens, Optional<PlainUsers> plainUsers, boolean scramSha256Accepted, Optional<String> kafkaName) {
+        this(name, port, protocol, access, allowed, certificates, openAccepted, tokens, plainUsers, scramSha256Accepted, kafkaName, false);
     }
 
     /** For programs that were compiled without {@code plainUsers}. */
@@ -86,6 +95,21 @@ public record Listener(
      */
     public static Listener scram(String name, int port) {
         return new Listener(name, port, SecurityProtocol.SASL_SSL);
+    }
+
+    /**
+     * Defines a listener on which clients log in with a user name and password, without TLS ({@code SASL_PLAINTEXT} with
+     * {@code SCRAM-SHA-512}). Clients need no CA certificate. The cluster still needs {@linkplain Security#certificates certificates}, with
+     * which its own pods log in to each other.
+     *
+     * <p>Caution: use this listener only in a closed network. Anyone who can capture the traffic can read all records and {@code PLAIN}
+     * passwords.
+     *
+     * @param name at most 15 lower-case letters and digits, starting with a letter
+     * @param port from 1024 to 65535
+     */
+    public static Listener scramWithoutTls(String name, int port) {
+        return Copy.with(inherited(name, port), Listener::scramWithoutTlsAccepted, true);
     }
 
     /**
@@ -184,8 +208,8 @@ public record Listener(
     }
 
     /**
-     * Lets these users log in with the SASL mechanism {@code PLAIN}, in addition to the {@code SCRAM} users. Only for {@link #scram} and
-     * {@link #inherited}. ACLs and {@link Security#superUsers} apply to these users by name. Applications and companions still use
+     * Lets these users log in with the SASL mechanism {@code PLAIN}, in addition to the {@code SCRAM} users. Only for {@link #scram},
+     * {@link #scramWithoutTls} and {@link #inherited}. ACLs and {@link Security#superUsers} apply to these users by name. Applications and companions still use
      * {@code SCRAM-SHA-512}. Default: no such users.
      *
      * <p>Caution: a {@code PLAIN} user and a {@code SCRAM} user with the same name have the same permissions.
@@ -223,6 +247,9 @@ public record Listener(
     /**
      * Allows this listener to be exposed outside Kubernetes without encryption or authentication. Use this option only on laptops and in
      * closed networks.
+     *
+     * <p>In a cluster with ACLs, you can also use this option on a {@link #plaintext} listener inside Kubernetes. {@code User:ANONYMOUS} then
+     * becomes a super user, so the clients of all plaintext listeners have full access. The other listeners keep their logins and ACLs.
      */
     public Listener acceptOpen() {
         return Copy.with(this, Listener::openAccepted, true);
@@ -238,9 +265,14 @@ public record Listener(
         return protocol == SecurityProtocol.SSL || protocol == SecurityProtocol.SASL_SSL;
     }
 
-    /** Whether clients log in with user and password over TLS. */
+    /** Whether clients log in with the passwords of SCRAM users that the cluster manages. */
     public boolean isScram() {
-        return protocol == SecurityProtocol.SASL_SSL && tokens.isEmpty();
+        return scramWithoutTlsAccepted || (protocol == SecurityProtocol.SASL_SSL && tokens.isEmpty());
+    }
+
+    /** Whether clients log in as they did with a previous installation, without TLS. */
+    public boolean isInherited() {
+        return protocol == SecurityProtocol.SASL_PLAINTEXT && !scramWithoutTlsAccepted;
     }
 
     /** Whether clients outside of the Kubernetes cluster reach it. */

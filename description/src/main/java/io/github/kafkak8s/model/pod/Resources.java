@@ -12,8 +12,15 @@ import java.util.Optional;
  * @param cpu {@code resources.requests.cpu}
  * @param memory {@code resources.requests.memory} and {@code resources.limits.memory}
  * @param cpuLimit {@code resources.limits.cpu}, absent by default
+ * @param ephemeralStorage {@code resources.requests.ephemeral-storage}, absent by default
+ * @param ephemeralStorageLimit {@code resources.limits.ephemeral-storage}, absent by default
  */
-public record Resources(Cpu cpu, Size memory, Optional<Cpu> cpuLimit) {
+public record Resources(Cpu cpu, Size memory, Optional<Cpu> cpuLimit, Optional<Size> ephemeralStorage, Optional<Size> ephemeralStorageLimit) {
+    /** Creates resources without ephemeral storage. */
+    public Resources(Cpu cpu, Size memory, Optional<Cpu> cpuLimit) {
+        this(cpu, memory, cpuLimit, Optional.empty(), Optional.empty());
+    }
+
     /** Sets the CPU request, and the memory request and limit. The container has no CPU limit. */
     public static Resources of(Cpu cpu, Size memory) {
         return new Resources(cpu, memory, Optional.empty());
@@ -39,5 +46,19 @@ public record Resources(Cpu cpu, Size memory, Optional<Cpu> cpuLimit) {
      */
     public Resources cpuLimit(Cpu cpuLimit) {
         return Copy.withPresent(this, Resources::cpuLimit, cpuLimit);
+    }
+
+    /** Reserves space on the node's disk for logs and emptyDir volumes. Writes {@code resources.requests.ephemeral-storage}. */
+    public Resources ephemeralStorage(Size request) {
+        return Copy.withPresent(this, Resources::ephemeralStorage, request);
+    }
+
+    /**
+     * Limits the space on the node's disk for logs and emptyDir volumes. Writes {@code resources.limits.ephemeral-storage}.
+     *
+     * <p>Caution: Kubernetes evicts a pod that exceeds the sum of its containers' limits, and ignores the PodDisruptionBudget.
+     */
+    public Resources ephemeralStorageLimit(Size limit) {
+        return Copy.withPresent(this, Resources::ephemeralStorageLimit, limit);
     }
 }

@@ -29,6 +29,7 @@ import java.util.function.UnaryOperator;
  * @param namespace the namespace of the application's Secret; empty for the cluster's namespace
  * @param quota the limits for the application's clients
  * @param oauthClient the OAuth client with which the application gets tokens
+ * @param hasFullAccess whether the application may do everything
  */
 public record Application(
         String name,
@@ -39,7 +40,8 @@ public record Application(
         Optional<String> subject,
         Optional<String> namespace,
         ClientQuota quota,
-        Optional<OAuthClient> oauthClient) {
+        Optional<OAuthClient> oauthClient,
+        boolean hasFullAccess) {
 
     /** The kinds of access that an application's ACLs grant. */
     public enum Use {
@@ -73,6 +75,12 @@ public record Application(
         Map<Use, SortedSet<String>> copy = new EnumMap<>(Use.class);
         uses.forEach((use, names) -> copy.put(use, Collections.unmodifiableSortedSet(new TreeSet<>(names))));
         uses = Collections.unmodifiableMap(copy);
+    }
+
+    /** Creates an application without full access. */
+    public Application(String name, Optional<String> listener, Map<Use, SortedSet<String>> uses, Optional<String> secret, Optional<String> passwordSecret,
+            Optional<String> subject, Optional<String> namespace, ClientQuota quota, Optional<OAuthClient> oauthClient) {
+        this(name, listener, uses, secret, passwordSecret, subject, namespace, quota, oauthClient, false);
     }
 
     /** Creates an application in the cluster's namespace, without a quota and an OAuth client. */
@@ -150,6 +158,22 @@ public record Application(
         return with(Use.TRANSACTIONAL_IDS, ids);
     }
 
+    /**
+     * Lets the application do everything with all topics, consumer groups and transactional IDs, and with the cluster itself. Use this option
+     * for administrators, and for programs whose topics you do not know. Unlike a super user, the application gets a Secret, and adding it
+     * restarts no broker.
+     *
+     * <p>Caution: anyone who can read the application's Secret can delete all records, and change all ACLs.
+     */
+    public Application fullAccess() {
+        return Copy.with(this, Application::hasFullAccess, true);
+    }
+
+    /** Whether the application may do anything. */
+    public boolean hasPermissions() {
+        return hasFullAccess || !uses.isEmpty();
+    }
+
     /** Returns the names that the application may use for one kind of access, including defaults. */
     public SortedSet<String> uses(Use use) {
         SortedSet<String> own = uses.get(use);
@@ -174,6 +198,9 @@ public record Application(
     /**
      * Sets the listener that the application connects to. Default: the first listener that is not exposed outside Kubernetes. In a cluster
      * with ACLs, listeners with a login take precedence.
+     *
+     * <p>For a client outside Kubernetes, name an exposed listener with passwords or certificates. The application's Secret then contains that
+     * listener's address.
      */
     public Application listener(String name) {
         return Copy.withPresent(this, Application::listener, name);

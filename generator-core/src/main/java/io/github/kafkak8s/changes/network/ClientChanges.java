@@ -216,7 +216,8 @@ record ClientChanges(RunningCluster before, RunningSet was, RunningCluster after
         String factory = switch (port.replaceFirst(".* ", "")) {
             case "SASL_SSL" -> hasTokens(was, listener) ? "oauth" : "scram";
             case "SSL" -> "mutualTls";
-            case "SASL_PLAINTEXT" -> "inherited";
+            // An inherited listener offers SCRAM-SHA-256 first, or PLAIN.
+ case "SASL_PLAINTEXT" -> logins(was, listener).indexOf("SCRAM-SHA-512") == 0 ? "scramWithoutTls" : "inherited";
             default -> "plaintext";
         };
         return "Listener." + factory + "(\"" + listener + "\", " + port.replaceFirst(" .*", "")

@@ -142,7 +142,7 @@ public final class ListenerChanges {
             findings.note(
                     Effect.ROLLING_RESTART,
                     hasAcls(is)
-                            ? "ACLs no longer apply to clients without TLS. While step(…) is set, any"
+                            ? "ACLs no longer apply to clients without a login. While step(…) or acceptOpen() is set, any"
                                     + " such client that can connect may read, write and delete everything."
                             : "ACLs are now turned off. Any client that can connect may read, write and delete everything.");
         }

@@ -1,5 +1,6 @@
 package io.github.kafkak8s.chart.discovery;
 
+import java.util.Collections;
 import io.github.kafkak8s.chart.template.Expression;
 import io.github.kafkak8s.chart.template.Point;
 import io.github.kafkak8s.chart.template.TemplateNode;
@@ -127,8 +128,39 @@ final class Sequences {
         return new TemplateNode.Repeated(expression, body);
     }
 
-    /** If the items' own texts do not tell which items are the same, the values in the items' names may tell. */
+    /** The items one by one, or else around a collection that stands between them. */
     private List<Member> fixed(List<List<Object>> sequences) {
+        try {
+            return oneByOne(sequences);
+        } catch (Unexplained single) {
+            if (single.isOnlyAmbiguous()) {
+                throw single;
+            }
+            for (Expression expression : scope.varying()) {
+                Optional<Block> block = Block.find(scope, expression, sequences);
+                if (block.isPresent()) {
+                    return around(block.get());
+                }
+            }
+            throw single;
+        }
+    }
+
+    private List<Member> around(Block block) {
+        Leaves.refuseRival(scope, block.expression(), false, path);
+        List<List<String>> names = byContent(block.others());
+        List<Member> members = new ArrayList<>(aligned(block.others(), names));
+        List<List<Object>> none = Collections.nCopies(names.size(), List.of());
+        members.add(
+                block.position(names).orElseThrow(() -> new Unexplained(List.of(path + " has " + block.expression() + " in different places"))),
+                block.expression().type() == Type.TREES
+                        ? new TemplateNode.Verbatim(block.expression())
+                        : repeated(block.expression(), block.items(), none));
+        return members;
+    }
+
+    /** If the items' own texts do not tell which items are the same, the values in the items' names may tell. */
+    private List<Member> oneByOne(List<List<Object>> sequences) {
         try {
             return aligned(sequences, byContent(sequences));
         } catch (Unexplained first) {

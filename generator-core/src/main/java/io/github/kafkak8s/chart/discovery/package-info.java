@@ -11,7 +11,7 @@
  *       for each {@code Point}, here 3, 5, 1, 3, …; the points at which the place exists are its {@code Scope}.
  *   <li>{@code Explainer} looks for what yields the same at each point: an {@code Expression} ({@code replicas: {{ int
  *       .Values.replicaCount }}}), a text with expressions in it ({@code Leaves}, {@code TextParser}), a {@code Condition} for its presence,
- *       or a range over a collection ({@code Sequences}, {@code Ranges}).
+ *       or a range over a collection ({@code Sequences}, {@code Ranges}, {@code Block}).
  *   <li>If nothing yields the same, the place is {@code Unexplained}: no template is a guess. If two expressions do, {@code TieBreakers}
  *       adds probes that tell the two apart.
  *   <li>{@code Proof} checks that each value varies in each {@code Branch} of the resulting {@code TemplateNode}s, and adds the missing probes.

@@ -1,5 +1,6 @@
 package io.github.kafkak8s.chart.frame;
 
+import io.github.kafkak8s.yaml.Json;
 import io.github.kafkak8s.chart.values.ChartValue;
 import io.github.kafkak8s.chart.values.ChartValues;
 import io.github.kafkak8s.chart.values.CompanionValues;
@@ -101,9 +102,9 @@ final class FrameContext {
         context.put("givenNames", GivenNames.of(cluster));
         context.put(
                 "brokers", templated(layout.brokers().name(), layout.brokers().isNamed()));
-        boolean isNamed = cluster.networking().bootstrapService().isPresent();
-        new FrameListeners(layout, prefix).putTo(context, templated(Names.bootstrapService(cluster), isNamed));
-        context.put("bootstrapName", expression(Names.bootstrapService(cluster), isNamed));
+        String bootstrap = "include \"" + prefix + ".bootstrap\" .";
+        new FrameListeners(layout, prefix).putTo(context, cluster.networking().bootstrapService().orElse("{{ " + bootstrap + " }}"));
+        context.put("bootstrapName", cluster.networking().bootstrapService().map(Json::line).orElse(bootstrap));
         new FrameTopics(layout, helm).putTo(context, this::expression);
     }
 

@@ -22,7 +22,7 @@ public final class ChartSwitchRules {
         // In an invalid description, a trial would blame each problem on each switch.
         boolean isValid = problems.found().isEmpty();
         for (ChartSwitch name : new LinkedHashSet<>(layout.cluster().chartSwitches())) {
-            Switch one = Switches.of(name);
+            Switch one = Switches.of(name, layout.cluster());
             Problems here = problems.at("chartSwitches[" + name + "]");
             List<String> obstacles = one.obstacles().stream()
                     .filter(obstacle -> obstacle.isIn().test(layout))

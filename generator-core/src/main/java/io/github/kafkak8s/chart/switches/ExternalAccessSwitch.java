@@ -1,5 +1,6 @@
 package io.github.kafkak8s.chart.switches;
 
+import io.github.kafkak8s.chart.values.trees.Users;
 import io.github.kafkak8s.chart.discovery.Derived.Use;
 import io.github.kafkak8s.chart.template.Type;
 import io.github.kafkak8s.chart.values.ListenerValues;
@@ -37,7 +38,7 @@ import java.util.stream.IntStream;
 /** {@code externalAccess.enabled}: a listener for clients outside Kubernetes. */
 final class ExternalAccessSwitch implements Switch {
     /** The name of the listener. */
-    private static final String EXTERNAL = "external";
+    static final String EXTERNAL = Users.EXTERNAL;
 
     private static final int PORT = 9094;
     private static final String VALUES = "$.Values.externalAccess";
@@ -100,9 +101,14 @@ final class ExternalAccessSwitch implements Switch {
                         Type.CHOICE,
                         "LoadBalancer",
                         ListenerValues.access(EXTERNAL, Access.class, (before, type) -> TYPES.get(type)));
+        if (all.has(TlsSwitch.ENABLED)) {
+            LoginValues.protocol(rows.needing(TlsSwitch.ENABLED), EXTERNAL,
+                    "Protocol of the listener. Empty means SASL_SSL with tls.enabled, else PLAINTEXT. With tls.enabled, also choose from SSL (client certificates)"
+                            + " and SASL_PLAINTEXT (passwords without TLS).", "SSL", "SASL_PLAINTEXT", "SASL_SSL");
+        }
         rows.at("acceptOpen", "access from outside without TLS")
                 .doc(
-                        "Set to true to allow access from outside without TLS. Anyone who reaches the port can then read, write and delete all"
+                        "Set to true to allow access from outside without TLS. Without logins, anyone who reaches the port can then read, write and delete all"
                                 + " records. Use this only on a laptop or in a closed network.")
                 .schema(Schemas.FLAG)
                 .inFrame(Type.FLAG, false);

@@ -20,11 +20,7 @@ final class KafkaExporterSwitch implements Switch {
 
     @Override
     public KafkaCluster on(KafkaCluster cluster) {
-        KafkaExporter standard = KafkaExporter.standard();
-        return cluster.companions(Copy.plus(
-                cluster.companions(),
-                standard.image(
-                        RegistryMirror.applied(cluster, standard.settings().image()))));
+        return LoginValues.withCompanion(cluster, KafkaExporter.standard());
     }
 
     @Override

@@ -22,10 +22,10 @@ public final class Switches {
     public Switches(KafkaCluster described) {
         this.described = described;
         this.names = described.chartSwitches().stream().distinct().sorted().toList();
-        this.offered = names.stream().map(Switches::of).toList();
+        this.offered = names.stream().map(name -> of(name, described)).toList();
     }
 
-    static Switch of(ChartSwitch name) {
+    static Switch of(ChartSwitch name, KafkaCluster described) {
         return switch (name) {
             case CONTROLLERS -> new ControllersSwitch();
             case TLS -> new TlsSwitch();
@@ -33,6 +33,9 @@ public final class Switches {
             case METRICS -> new MetricsSwitch();
             case KAFKA_EXPORTER -> new KafkaExporterSwitch();
             case EMPTY_DIR -> new EmptyDirSwitch();
+ case POD_EXTRAS -> new PodExtrasSwitch();
+ case ZONES -> new ZonesSwitch(described);
+ case KAFBAT_UI -> new KafbatUiSwitch();
         };
     }
 
@@ -91,7 +94,7 @@ public final class Switches {
         Map<String, Object> fixed = new TreeMap<>();
         for (ChartSwitch name : ChartSwitch.values()) {
             if (!names.contains(name)) {
-                fixed.putAll(of(name).fixedValues(layout));
+                fixed.putAll(of(name, described).fixedValues(layout));
             }
         }
         return fixed;

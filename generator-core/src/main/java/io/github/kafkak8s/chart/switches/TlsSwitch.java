@@ -1,5 +1,7 @@
 package io.github.kafkak8s.chart.switches;
 
+import io.github.kafkak8s.model.companion.ClusterAccess;
+import io.github.kafkak8s.check.Grammar;
 import io.github.kafkak8s.chart.discovery.Derived.Use;
 import io.github.kafkak8s.chart.template.Type;
 import io.github.kafkak8s.chart.values.ListenerValues;
@@ -81,7 +83,8 @@ final class TlsSwitch implements Switch {
         ordinary.require("superUsers", ENABLED);
         all.at(ENABLED, "TLS")
                 .doc(
-                        "Whether to encrypt all connections. Clients then log in with SCRAM-SHA-512, and need ACLs. Also set generated, issuer or existingSecret.")
+                        "Whether to turn on TLS, logins and ACLs. Also set generated, issuer or existingSecret. By default, all connections are then encrypted,"
+                                + " and clients log in with SCRAM-SHA-512. For other logins, set the protocol of a listener.")
                 .offered(this::on);
         Rows rows = all.needing(ENABLED);
         rows.at("tls.issuer", "issuer of certificates")
@@ -134,21 +137,24 @@ final class TlsSwitch implements Switch {
                         "Subject of the certificate in existingSecret, such as CN=kafka. The pods log in to each other as this user."
                                 + " To see it, run openssl x509 -in tls.crt -noout -subject -nameopt RFC2253.")
                 .schema(Schemas.pattern(
-                        "^(" + SecurityValues.SUBJECT + ")?$",
+                        "^(" + Grammar.SUBJECT + ")?$",
                         "a certificate subject such as CN=kafka,O=shop, without spaces after commas. It can have the attributes CN, OU, O,"
                                 + " L, ST, C, DC, UID and STREET, made of letters, digits, spaces and *._@-"))
                 .probes("CN=subject-a", "CN=subject-b,O=probe")
                 .text(Type.TEXT, "", certificates(Certificates.OfSecret.class, Certificates.OfSecret::subject));
         rows.at("users", "users")
                 .doc(
-                        "Users that a Job creates, each with a password, ACLs and the Secret NAME-kafka-credentials. Each entry has a name, and lists"
-                                + " topics under produces, consumes, describes or owns. A * at the end makes a prefix. An entry can also have groups,"
+                        "Users that a Job creates, each with ACLs and a Secret. The Secret NAME-kafka-credentials contains a generated password. Each entry has a name, and lists"
+                                + " topics under produces, consumes, describes or owns, or has fullAccess: true. A * at the end makes a prefix. An entry can also have groups,"
                                 + " transactionalIds, namespace (an existing namespace for the Secret), secret (another name for the Secret), and passwordSecret (an existing Secret with the key password)."
+                                + " With external: true, the user connects from outside Kubernetes. On a listener with the protocol SSL, subject names the user's certificate, by default CN=NAME."
                                 + " Its quota can have produceRate and consumeRate (bytes per second and broker), requestPercent and mutationRate."
                                 + " If you remove an entry, the Job deletes the user. For that, topics or users must still have an entry.")
                 .schema(Users.schema())
                 .probes(Users.probes().toArray())
                 .trees(List.of(), (before, users) -> before.applications(Users.of(users)));
+        LoginValues.client(all);
+        LoginValues.plainUsers(ordinary.after("podDisruptionBudget"));
     }
 
     /** Changes nothing where the cluster has no such certificates. */
@@ -163,12 +169,14 @@ final class TlsSwitch implements Switch {
     @Override
     public Map<String, String> sections() {
         return Map.of(
-                "listeners.client", "Port 9092, PLAINTEXT, or SASL_SSL with tls.enabled.",
+                "listeners.client", "Port 9092, for clients inside Kubernetes.",
+                "plainUsers", "Logins for clients that do not support SCRAM.",
                 "tls", "TLS, logins and ACLs. Decide before you install, because a later change needs a short break.");
     }
 
     @Override
     public void derived(DerivedRows rows) {
+        LoginValues.derived(rows);
         rows.add(
                 rows.include("generatesCertificates", "$"),
                 "generated certificates",
@@ -197,6 +205,7 @@ final class TlsSwitch implements Switch {
         BY_TLS.forEach(name -> context.put(name, either(ENABLED, context.get(name), described.get(name))));
         context.put("subject", either("tls.existingSecret", "{{ .Values.tls.subject }}", context.get("subject")));
         context.put("authority", TlsConfig.CA);
+ context.put("credentialsDir", ClusterAccess.CREDENTIALS);
         context.put(
                 "uses",
                 Stream.of(Application.Use.values())

@@ -35,6 +35,7 @@ public final class ChartValues {
         PodValues pods = new PodValues(rows, cluster, PodSet.Kind.BROKER);
         AllPods allPods = new AllPods(rows, cluster);
         all.fullname();
+        all.clusterId();
         brokers.count();
         all.rebalancing();
         ImageValues.addTo(rows, cluster, "image");

@@ -1,5 +1,6 @@
 package io.github.kafkak8s.chart.values;
 
+import java.util.Optional;
 import io.github.kafkak8s.chart.template.Type;
 import io.github.kafkak8s.chart.values.schema.ConfigSchema;
 import io.github.kafkak8s.chart.values.schema.Schemas;
@@ -47,6 +48,17 @@ final class ClusterValues {
                         "^([a-z]([a-z0-9-]*[a-z0-9])?)?$",
                         "lower-case letters, digits and \"-\", starting with a letter"))
                 .inFrame(Type.OPTIONAL, "");
+    }
+
+    void clusterId() {
+        if (Layout.of(cluster).isWithKRaft() && cluster.clusterId().isEmpty()) {
+            rows.at("clusterId", "cluster ID")
+                    .doc("Kafka's cluster ID. Empty derives the ID from the namespace and the cluster's name. To use volumes that you restore"
+                            + " in another namespace, set the cluster.id from their meta.properties. You cannot change the ID of a running cluster.")
+                    .schema(Schemas.pattern("^([A-Za-z0-9_][A-Za-z0-9_-]{0,63})?$", "at most 64 letters, digits, \"_\" and \"-\", not starting with \"-\""))
+                    .probes("ProbeOfTheClusterId_-A", "SecondProbeOfTheId000g")
+                    .optional(Optional.empty(), (before, id) -> id.map(before::clusterId).orElse(before));
+        }
     }
 
     void extraObjects() {
@@ -179,6 +191,13 @@ final class ClusterValues {
     /** How pods are reached. */
     void networking() {
         Networking networking = cluster.networking();
+        if (networking.bootstrapService().isEmpty()) {
+            rows.at("service.name", "name of the bootstrap Service")
+                    .doc("Name of the Service, so that clients can keep their address. Empty means the cluster's name followed by -bootstrap.")
+                    .schema(Schemas.pattern("^([a-z]([a-z0-9-]{0,61}[a-z0-9])?)?$", "at most 63 lower-case letters, digits and \"-\", starting with a letter"))
+                    .probes("entrance-a", "way-in")
+                    .optional(Optional.empty(), (before, name) -> before.networking(to -> Copy.with(to, Networking::bootstrapService, name)));
+        }
         rows.at("service.annotations", "annotations of the bootstrap service")
                 .doc("Annotations of the bootstrap Service.")
                 .schema(Schemas.anyAnnotations())

@@ -1,5 +1,6 @@
 package io.github.kafkak8s.chart.values;
 
+import io.github.kafkak8s.check.Grammar;
 import io.github.kafkak8s.chart.discovery.Derived;
 import io.github.kafkak8s.chart.discovery.Derived.Use;
 import io.github.kafkak8s.chart.template.Type;
@@ -14,12 +15,6 @@ import java.util.function.Function;
 
 /** The values of certificates and administrators. */
 public final class SecurityValues {
-    private static final String ATTRIBUTE =
-            "(CN|OU|O|L|ST|C|DC|UID|STREET)=[A-Za-z0-9*._@-]([A-Za-z0-9 *._@-]*[A-Za-z0-9*._@-])?";
-
-    /** The pattern of a certificate subject that needs no escapes. */
-    public static final String SUBJECT = ATTRIBUTE + "(," + ATTRIBUTE + ")*";
-
     private SecurityValues() {}
 
     static void addTo(Rows rows, KafkaCluster cluster) {
@@ -86,7 +81,7 @@ public final class SecurityValues {
 
     /** As the description has them, or of a kind that needs no escapes. */
     private static Map<String, Object> users(List<String> described) {
-        String pattern = "^([A-Za-z0-9._@+-]+|" + SUBJECT + ")$";
+        String pattern = "^([A-Za-z0-9._@+-]+|" + Grammar.SUBJECT + ")$";
         List<String> others =
                 described.stream().filter(name -> !name.matches(pattern)).toList();
         Map<String, Object> user = Schemas.except(

@@ -156,7 +156,7 @@ public final class ValueBuilder {
     /** A value that only the chart's frame reads. */
     public void inFrame(Type type, Object standard) {
         Lens<KafkaCluster> none = new Lens<>(
-                "$.Values." + path,
+                helm(),
                 says,
                 type,
                 standard,
@@ -165,6 +165,11 @@ public final class ValueBuilder {
                 false,
                 needed());
         rows.accept(new ChartValue(path, doc, schema, none, immutable, true));
+    }
+
+    /** A field of a Go template cannot contain a dash. */
+    private String helm() {
+        return ("$.Values." + path).replaceFirst("(.*)[.]([^.]*-[^.]*)$", "index $1 \"$2\"");
     }
 
     private Optional<String> needed() {
@@ -176,7 +181,7 @@ public final class ValueBuilder {
         BiFunction<KafkaCluster, Object, KafkaCluster> change =
                 (cluster, setting) -> set.apply(cluster, read.apply(setting));
         Lens<KafkaCluster> lens =
-                new Lens<>("$.Values." + path, says, type, standard, change, probes, isSwitch, needed());
+                new Lens<>(helm(), says, type, standard, change, probes, isSwitch, needed());
         rows.accept(new ChartValue(path, doc, schema, lens, immutable, false));
     }
 }

@@ -61,12 +61,12 @@ public final class CompanionRules {
                             : "has the same name as another companion or a part of the cluster. Rename or remove this companion.");
             Login login = Login.of(layout, companion);
             here.addIf(
-                    !login.application().uses().isEmpty()
+                    login.application().hasPermissions()
                             && !login.isNeeded()
                             && login.listener().isOutside(),
                     "needs an internal listener, but all listeners advertise addresses outside Kubernetes."
                             + " Add Listener.plaintext(\"client\", 9092).");
-            here.addIf(login.isInherited() && !login.application().uses().isEmpty(), ApplicationRules.WITHOUT_TLS);
+            here.addIf(login.isInherited() && login.application().hasPermissions(), ApplicationRules.WITHOUT_TLS);
             CompanionPods.problems(layout, companion).forEach(here::add);
             if (companion instanceof MirrorMaker mirror) {
                 MirrorRules.check(layout, mirror, here);
@@ -129,7 +129,7 @@ public final class CompanionRules {
                 "requires a port for the readiness probe. Add a port to the container.");
         problems.addIf(
                 companion.isSidecar()
-                        && !Login.of(layout, companion).application().uses().isEmpty(),
+                        && Login.of(layout, companion).application().hasPermissions(),
                 ".access",
                 "has no effect in broker pods, which have no Secret for the companion."
                         + " Run the companion in its own pod.");

@@ -34,7 +34,7 @@ public final class InheritedRules {
 
     public static void check(Layout layout, Problems problems) {
         boolean loginWithoutTls = layout.clientListeners().stream()
-                .anyMatch(listener -> listener.protocol() == SecurityProtocol.SASL_PLAINTEXT);
+                .anyMatch(Listener::isInherited);
         if (layout.inherited().isEmpty()) {
             problems.addIf(
                     loginWithoutTls,

@@ -136,15 +136,22 @@ public final class ListenerRules {
                             + " the cluster with step(TlsStep.OFFERED).");
         }
         problems.addIf(
+                listener.scramWithoutTlsAccepted() && layout.inherited().isPresent(),
+                "cannot be added during a takeover. Use Listener.inherited until you remove inherited(…).");
+        problems.addIf(
+                listener.scramWithoutTlsAccepted() && layout.inherited().isEmpty() && !layout.hasCertificates(),
+                "needs the cluster's certificates, because anyone could otherwise connect as a broker. Clients need no certificate."
+                        + " Add security(s -> s.certificates(Certificates.generated())).");
+        problems.addIf(
                 open && listener.isOutside() && !listener.openAccepted(),
                 (listener.protocol() == SecurityProtocol.SASL_PLAINTEXT
                                 ? "lets everyone outside read passwords and records, without encryption."
                                 : "lets everyone outside read and write all records, without encryption and login.")
                         + " Use Listener.scram, or acceptOpen() if nobody else reaches it.");
         problems.addIf(
-                listener.openAccepted() && !(open && listener.isOutside()),
+                listener.openAccepted() && !(open && listener.isOutside()) && !(listener.protocol() == SecurityProtocol.PLAINTEXT && layout.hasAcls()),
                 ".acceptOpen",
-                "applies only to a listener without TLS that is exposed outside Kubernetes. Remove it.");
+                "applies only to a listener without TLS that is exposed outside Kubernetes, or to a plaintext listener in a cluster with ACLs. Remove it.");
         problems.addIf(
                 open && listener.certificates().isPresent(),
                 ".certificates",

@@ -22,7 +22,7 @@ final class LoginRules {
     private LoginRules() {}
 
     static void check(Layout layout, Problems problems, Listener listener) {
-        boolean isInherited = listener.protocol() == SecurityProtocol.SASL_PLAINTEXT;
+        boolean isInherited = listener.isInherited();
         problems.addIf(
                 listener.scramSha256Accepted() && !listener.isScram(),
                 ".scramSha256",

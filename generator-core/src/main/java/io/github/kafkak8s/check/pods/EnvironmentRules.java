@@ -1,5 +1,6 @@
 package io.github.kafkak8s.check.pods;
 
+import java.util.TreeSet;
 import io.github.kafkak8s.check.Grammar;
 import io.github.kafkak8s.check.LabelRules;
 import io.github.kafkak8s.check.NameRules;
@@ -41,6 +42,10 @@ public final class EnvironmentRules {
             "status.hostIPs",
             "status.podIP",
             "status.podIPs");
+    /** Matches the fields of a pod that a variable can have. */
+    public static final String FIELD_PATH = String.join("|", new TreeSet<>(FIELDS)).replace(".", "[.]")
+            + "|metadata[.](labels|annotations)\\['(" + Grammar.SUBDOMAIN + "/)?" + Grammar.LABEL_NAME + "'\\]";
+
     private static final Pattern FIELD_OF_KEY = Pattern.compile("metadata\\.(labels|annotations)\\['([^']+)']");
 
     /** An option that starts an agent, most of which open a port. */

@@ -1,5 +1,6 @@
 package io.github.kafkak8s.check.pods;
 
+import java.util.stream.Collectors;
 import io.github.kafkak8s.check.Problems;
 import io.github.kafkak8s.check.SecretPatterns;
 import io.github.kafkak8s.layout.PodSet;
@@ -46,6 +47,15 @@ public final class JvmRules {
             Map.entry(
                     Pattern.compile("-XX:(Flags|VMOptionsFile)=.*"),
                     "reads options from a file, where they cannot be checked. Add each option with jvmOption."));
+
+    /** Matches an option or a system property that passes through the shell unchanged. */
+    public static final String SAFE = "-D" + KEY + "(=" + VALUE + ")?|-[A-CE-Za-z-][A-Za-z0-9._,:;/=+@%*-]*";
+
+    /** Matches the options and system properties that only the generator may set. */
+    public static final String REFUSED = ELSEWHERE.stream()
+            .map(entry -> entry.getKey().pattern())
+            .filter(pattern -> !pattern.equals("-D.*"))
+            .collect(Collectors.joining("|", "^(", "|-Dcom[.]sun[.]management[.]jmxremote.*)$"));
 
     private JvmRules() {}
 

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 /** Checks volumes and their mounts. */
 public final class MountRules {
     /** What the container runtime itself mounts. */
-    private static final List<String> OF_RUNTIME =
+    public static final List<String> OF_RUNTIME =
             List.of("/dev", "/etc/hostname", "/etc/hosts", "/etc/resolv.conf", "/proc", "/sys");
 
     private MountRules() {}
@@ -158,7 +158,7 @@ public final class MountRules {
     }
 
     /** What the main container mounts or cannot do without. */
-    private static List<String> taken(PodSet podSet) {
+    public static List<String> taken(PodSet podSet) {
         List<String> taken = new ArrayList<>(StorageRules.TAKEN);
         OF_RUNTIME.stream().filter(path -> !taken.contains(path)).forEach(taken::add);
         if (podSet.isKafka()) {

@@ -1,5 +1,8 @@
 package io.github.kafkak8s.check.pods;
 
+import io.github.kafkak8s.model.pod.PodVolume;
+import io.github.kafkak8s.model.storage.EmptyDir;
+import java.util.stream.Stream;
 import io.github.kafkak8s.check.Problems;
 import io.github.kafkak8s.layout.DataVolume;
 import io.github.kafkak8s.layout.Heap;
@@ -26,13 +29,32 @@ public final class ResourceRules {
     private static final Duration LEAST_STOP = Duration.ofSeconds(5);
     private static final Duration LONGEST = Duration.ofDays(7);
 
+    /** Room for the volumes of /tmp and /run/kafka, and for the log of the container. */
+    private static final Size LEAST_EPHEMERAL = Size.mebibytes(256);
+
     private ResourceRules() {}
+
+    /** How much of the node's disk a pod of the set may use. */
+    public static long ephemeralBytes(PodSet podSet) {
+        Stream<Size> data = DataVolume.of(podSet).stream()
+                .filter(one -> one.volume() instanceof EmptyDir && !one.isInMemory())
+                .flatMap(one -> one.capacity().stream());
+        Stream<Size> added = podSet.group().pods().additions().volumes().stream()
+                .filter(PodVolume.Scratch.class::isInstance)
+                .map(volume -> ((PodVolume.Scratch) volume).sizeLimit());
+        return LEAST_EPHEMERAL.bytes() + Stream.concat(data, added).mapToLong(Size::bytes).sum();
+    }
 
     public static void check(Layout layout, Problems problems) {
         for (PodSet podSet : layout.podSets()) {
             PodSettings pods = podSet.group().pods();
             Problems here = problems.at(podSet.path());
-            cpu(here.at(".resources"), pods.resources());
+            limits(here.at(".resources"), pods.resources());
+            pods.resources().ephemeralStorageLimit().ifPresent(limit -> here.addIf(
+                    limit.bytes() < ephemeralBytes(podSet),
+                    ".resources.ephemeralStorageLimit",
+                    limit + " is less than the pod's logs and emptyDir volumes may use, so Kubernetes could evict the pod. Use at least "
+                            + Size.mebibytes((ephemeralBytes(podSet) + (1 << 20) - 1) >> 20) + "."));
             here.addIf(
                     pods.resources().cpu().compareTo(MOST_CPU) > 0,
                     ".resources.cpu",
@@ -54,7 +76,7 @@ public final class ResourceRules {
                             + " Use at least Duration.ofSeconds(" + LEAST_START.toSeconds() + ").");
         }
         if (layout.cluster().metrics() instanceof Metrics.JmxSidecar sidecar) {
-            cpu(problems.at("metrics.resources"), sidecar.resources());
+            limits(problems.at("metrics.resources"), sidecar.resources());
             problems.addIf(
                     sidecar.resources().memory().compareTo(LEAST_SIDECAR) < 0,
                     "metrics.resources.memory",
@@ -86,7 +108,7 @@ public final class ResourceRules {
 
     /** Checks a container next to the main container. */
     static void container(Problems problems, Resources resources) {
-        cpu(problems, resources);
+        limits(problems, resources);
         problems.addIf(
                 resources.memory().compareTo(LEAST_CONTAINER) < 0,
                 ".memory",
@@ -95,7 +117,9 @@ public final class ResourceRules {
                         + LEAST_CONTAINER + ".");
     }
 
-    private static void cpu(Problems problems, Resources resources) {
+    private static void limits(Problems problems, Resources resources) {
+        resources.ephemeralStorage().ifPresent(request -> resources.ephemeralStorageLimit().ifPresent(limit -> problems.addIf(
+                limit.compareTo(request) < 0, ".ephemeralStorageLimit", limit + " is less than the request of " + request + ". Use at least " + request + ".")));
         resources
                 .cpuLimit()
                 .ifPresent(limit -> problems.addIf(

@@ -1,5 +1,6 @@
 package io.github.kafkak8s.config.provisioning;
 
+import java.util.stream.Collectors;
 import io.github.kafkak8s.config.PropertiesText;
 import io.github.kafkak8s.config.security.TlsConfig;
 import io.github.kafkak8s.config.security.TokenLogins;
@@ -41,12 +42,19 @@ public final class ApplicationFiles {
                 settings.put(key, String.join(",", login.application().uses(use)));
             }
         }
+        if (login.user().isPresent() && login.application().hasFullAccess()) {
+            settings.put("full.access", "true");
+        }
         settings.put("cluster", login.layout().cluster().name());
         settings.put("secret", login.secret());
         login.application().namespace().ifPresent(namespace -> settings.put("namespace", namespace));
         if (login.isWithPassword()) {
             settings.put("scram", "true");
             login.application().passwordSecret().ifPresent(secret -> settings.put("password.secret", secret));
+            if (login.listener().isOutside()) {
+                // The Job tries the password, and may not reach the addresses outside Kubernetes.
+                settings.put("login.servers", login.layout().brokers().hosts().stream().map(host -> host + ":" + login.listener().port()).collect(Collectors.joining(",")));
+            }
         }
         login.oauthSecret().ifPresent(secret -> settings.put("oauth.secret", secret));
         login.application()

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The properties files for clients of TLS listeners, as text by path. The files contain no secrets. */
+/** The properties files for clients of listeners with TLS or SCRAM, as text by path. The files contain no secrets. */
 public final class ClientProperties {
     private static final String WITH_PLAIN = """
             # If your user is one of the listener's PLAIN users, use these two lines instead:
@@ -23,7 +23,7 @@ public final class ClientProperties {
     public static SortedMap<String, String> of(Layout layout) {
         SortedMap<String, String> files = new TreeMap<>();
         for (Listener listener : layout.clientListeners()) {
-            if (listener.isEncrypted()) {
+            if (listener.isEncrypted() || listener.isScram()) {
                 files.put("clients/" + listener.name() + ".properties", text(layout, listener));
             }
         }
@@ -68,6 +68,13 @@ public final class ClientProperties {
                 ssl.keystore.type=PEM
                 ssl.keystore.location=client.pem
                 """);
+        if (!listener.isEncrypted()) {
+            return """
+                    # Client settings for the listener "%s", which does not encrypt.
+                    bootstrap.servers=%s
+                    security.protocol=%s
+                    %s""".formatted(listener.name(), Names.bootstrapServers(layout, listener), listener.protocol(), login);
+        }
         return """
                 # Client settings for the listener "%s". To export the CA certificate, see ../README.md.
                 bootstrap.servers=%s

@@ -54,7 +54,7 @@ public final class PlainLogins {
      *
      * @param options further JAAS options, which cannot be added to an entry from a Secret
      */
-    static String entry(Listener listener, String options) {
+    public static String entry(Listener listener, String options) {
         return hasJaasEntry(listener)
                 ? reference(entryVariable(listener))
                 : Jaas.entry(

@@ -58,7 +58,7 @@ public final class TlsConfig {
         }
         podSet.clientListeners().forEach(listener -> ofListener(lines, layout, listener));
         podSet.endpoints().stream()
-                .filter(endpoint -> endpoint.protocol() == SecurityProtocol.SASL_SSL)
+                .filter(endpoint -> endpoint.protocol() == SecurityProtocol.SASL_SSL || endpoint.clients().filter(Listener::isScram).isPresent())
                 .forEach(endpoint -> login(lines, endpoint));
         if (layout.isZooKeeperEncrypted() && (!podSet.isWithKRaft() || podSet.isMigrating())) {
             zooKeeper(lines);
@@ -100,13 +100,15 @@ public final class TlsConfig {
         return lines;
     }
 
-    /** Brokers and controllers themselves, then administrators. */
+    /** Brokers and controllers themselves, then administrators, then the clients of an open listener. */
     public static String superUsers(Layout layout) {
         // Until all use TLS, brokers cannot be told from others.
         Stream<String> own = Stream.concat(
                 layout.cluster().security().step().stream().map(step -> "ANONYMOUS"),
                 TlsSecret.subject(layout.cluster()).stream());
-        return Stream.concat(own, layout.cluster().security().superUsers().stream())
+        Stream<String> open = Stream.of("ANONYMOUS").filter(user -> layout.exemptsAnonymous() && layout.cluster().security().step().isEmpty());
+        return Stream.of(own, layout.cluster().security().superUsers().stream(), open)
+                .flatMap(users -> users)
                 .map("User:"::concat)
                 .collect(Collectors.joining(";"));
     }
@@ -150,8 +152,10 @@ public final class TlsConfig {
 
     private static void login(Map<String, String> lines, Endpoint endpoint) {
         String prefix = endpoint.prefix();
-        lines.put(prefix + "ssl.client.auth", "none");
         Listener listener = endpoint.clients().orElseThrow();
+        if (listener.isEncrypted()) {
+            lines.put(prefix + "ssl.client.auth", "none");
+        }
         if (listener.tokens().isPresent()) {
             lines.put(prefix + "sasl.enabled.mechanisms", TokenLogins.MECHANISM);
             mechanism(

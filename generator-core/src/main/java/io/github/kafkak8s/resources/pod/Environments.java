@@ -1,5 +1,6 @@
 package io.github.kafkak8s.resources.pod;
 
+import java.util.SortedMap;
 import io.fabric8.kubernetes.api.model.EnvFromSource;
 import io.fabric8.kubernetes.api.model.EnvFromSourceBuilder;
 import io.fabric8.kubernetes.api.model.EnvVar;
@@ -36,10 +37,15 @@ public final class Environments {
         if (StartScripts.needsNodeIp(podSet)) {
             variables.add(reference(StartScripts.NODE_IP_VARIABLE, EnvironmentSource.field("status.hostIP")));
         }
-        InheritedLogins.variables(podSet).forEach((name, source) -> variables.add(reference(name, source)));
-        PlainLogins.variables(podSet).forEach((name, source) -> variables.add(reference(name, source)));
+        variables.addAll(of(InheritedLogins.variables(podSet)));
+        variables.addAll(of(PlainLogins.variables(podSet)));
         variables.addAll(of(podSet.group().pods().environment()));
         return variables;
+    }
+
+    /** Variables by name, each from its source. */
+    public static List<EnvVar> of(SortedMap<String, EnvironmentSource> sources) {
+        return sources.entrySet().stream().map(one -> reference(one.getKey(), one.getValue())).toList();
     }
 
     /** What stands elsewhere first: values may refer to it. */

@@ -17,6 +17,8 @@ import java.util.List;
 
 /** What users and features add to pods, except for volumes. */
 public final class ExtraContainers {
+    private static final String EPHEMERAL = "ephemeral-storage";
+
     private ExtraContainers() {}
 
     public static List<Container> of(List<ExtraContainer> containers) {
@@ -80,6 +82,8 @@ public final class ExtraContainers {
                 .addToRequests("memory", memory)
                 .addToLimits("memory", memory);
         resources.cpuLimit().ifPresent(limit -> requirements.addToLimits("cpu", new Quantity(limit.toString())));
+        resources.ephemeralStorage().ifPresent(size -> requirements.addToRequests(EPHEMERAL, new Quantity(size.toString())));
+        resources.ephemeralStorageLimit().ifPresent(size -> requirements.addToLimits(EPHEMERAL, new Quantity(size.toString())));
         return requirements.build();
     }
 }

@@ -42,6 +42,11 @@ load balancers, use another type. Otherwise, `--wait` waits for their addresses 
 {{- $count := [= helm.brokerCount() =] }}
 {{- $lastPod := printf "%s-%d" ([= brokerSets[0].name =]) (sub $count 1) }}
 {{- $unspecified := "^(0[.]0[.]0[.]0|[0:]+)$" }}
+[% if hasTls %]
+{{- if and .Values.tls.enabled (eq $access.protocol "SASL_PLAINTEXT") (not $access.acceptOpen) }}
+externalAccess.protocol: with SASL_PLAINTEXT, anyone who captures the traffic can read records and PLAIN passwords. Remove this value. In a closed network, set externalAccess.acceptOpen to true
+{{- end }}
+[% endif %]
 {{- if not [= "(or .Values.tls.enabled $access.acceptOpen)" if hasTls else "$access.acceptOpen" =] }}
 externalAccess.enabled: without TLS, anyone who reaches the port could read, write and delete all records. [= "Set tls.enabled to true. " if hasTls else "" =]On a laptop or in a closed network, set externalAccess.acceptOpen to true
 {{- end }}
@@ -72,7 +77,7 @@ externalAccess.domain: results in host names of more than [= longestHost =] char
 {{- if regexMatch $unspecified $access.host }}
 externalAccess.host: {{ $access.host }} is not an address that clients can connect to. Set a DNS name or an IP address of a node. For kind with port mappings, use localhost
 [% if hasTls %]
-{{- else if and .Values.tls.enabled (not $access.host) }}
+{{- else if and .Values.tls.enabled (ne $access.protocol "SASL_PLAINTEXT") (not $access.host) }}
 externalAccess.host: is empty, but with TLS, the certificate must name the host. Set a DNS name or an IP address that leads to the nodes
 [% endif %]
 {{- else if and (not $access.host) (hasKey (.Values.env | default dict) "[= nodeIp =]") }}
@@ -109,7 +114,7 @@ externalAccess.enabled: the Service name {{ . }} has more than [= longestLabel =
 {{- define "[= prefix =].externalHosts" -}}
 {{- $access := (first .).Values.externalAccess }}
 {{- $all := list }}
-{{- if and $access.enabled (first .).Values.tls.enabled }}
+{{- if include "[= prefix =].protocol" (list (first .) "external") | hasSuffix "SSL" }}
 {{- if eq $access.type "LoadBalancer" }}
 {{- $all = list (print "*." $access.domain) }}
 [% if helm.isValue("externalAccess.brokerHost") %]
@@ -201,7 +206,7 @@ externalAccess.externalTrafficPolicy: Cluster hides the addresses of clients, so
 {{- $address = join "," .addresses }}
 {{- end }}
 
-    {{ $address }}   (listener external: [= protocol if hasTls else "PLAINTEXT" =])
+    {{ $address }}   (listener external: [% if hasTls %]{{ include "[= prefix =].protocol" (list $ "external") }}[% else %]PLAINTEXT[% endif %])
 {{- if .peers }}
   Only the peers in externalAccess.peers can connect.
 {{- if eq .type "NodePort" }} Node ports may hide the client addresses, so an ipBlock may not match.{{ end }}

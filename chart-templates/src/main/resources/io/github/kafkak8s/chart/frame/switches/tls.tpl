@@ -78,6 +78,7 @@ To turn on TLS without a break, you need a Java description with `TlsStep`.
 # users:
 #   - {name: shop, produces: [orders]}
 [# part: listener-problems #]
+{{- include "[= prefix =].loginProblems" . }}
 {{- if .Values.tls.enabled }}
 {{- include "[= prefix =].tlsProblems" . }}
 {{- end }}
@@ -96,19 +97,27 @@ To turn on TLS without a break, you need a Java description with `TlsStep`.
 {{- /* All users that the Job creates, each with the name of its file and with the defaults of its fields, as JSON. */}}
 {{- define "[= prefix =].logins" -}}
 {{- $users := .Values.users | default list }}
+{{- if include "[= prefix =].protocol" (list . "client") | hasPrefix "SASL" }}
+{{- $name := include "[= prefix =].fullname" . }}
 [% if helm.isSwitch("companions.kafkaExporter.enabled") %]
-{{- if and .Values.tls.enabled .Values.companions.kafkaExporter.enabled }}
-{{- $name := include "[= prefix =].fullname" . | printf "%s-kafka-exporter" }}
-{{- $users = dict "file" "companion.kafka-exporter" "name" $name "describes" (list "*") | append $users }}
+{{- if .Values.companions.kafkaExporter.enabled }}
+{{- $users = dict "file" "companion.kafka-exporter" "name" (print $name "-kafka-exporter") "describes" (list "*") | append $users }}
 {{- end }}
 [% endif %]
+[% if helm.isSwitch("companions.kafbatUi.enabled") %]
+{{- if .Values.companions.kafbatUi.enabled }}
+{{- $users = dict "file" "companion.kafbat-ui" "name" (print $name "-kafbat-ui") "describes" (list "*") "consumes" (list "*") | append $users }}
+{{- end }}
+[% endif %]
+{{- end }}
 {{- $logins := list }}
 {{- range $users }}
 {{- $login := dict "name" .name "file" (.file | default .name) "secret" (.secret | default (print .name "-kafka-credentials")) "passwordSecret" (.passwordSecret | default "") "namespace" (.namespace | default "") "quota" (.quota | default dict) }}
+{{- $login = pick . "external" "fullAccess" "subject" | merge $login }}
 {{- range $field, $names := pick .[% for use in uses %] "[= use.field =]"[% endfor %] }}
 {{- with $names }}{{ $_ := uniq . | sortAlpha | set $login $field }}{{ end }}
 {{- end }}
-{{- if and (or .consumes .owns) (not .groups) }}
+{{- if and (or .consumes .owns) (not .groups) (not .file) }}
 {{- $_ := set $login "groups" (list .name) }}
 {{- end }}
 {{- $logins = append $logins $login }}
@@ -130,6 +139,13 @@ To turn on TLS without a break, you need a Java description with `TlsStep`.
 {{- if not .namespace }}{{ $names = get . (last $) | append $names }}{{ end }}
 {{- end }}
 {{- compact $names | uniq | toJson }}
+{{- end }}
+
+{{- /* The namespaces of the users that connect inside Kubernetes, as JSON. */}}
+{{- define "[= prefix =].clientNamespaces" -}}
+{{- $namespaces := list }}
+{{- range .Values.users }}{{ if not .external }}{{ $namespaces = append $namespaces .namespace }}{{ end }}{{ end }}
+{{- compact $namespaces | toJson }}
 {{- end }}
 
 {{- /* The namespaces that users name, by user, as JSON. */}}
@@ -160,30 +176,44 @@ To turn on TLS without a break, you need a Java description with `TlsStep`.
 {{- /* A file of properties for each user, by its name, as JSON. */}}
 {{- define "[= prefix =].users" -}}
 {{- $cluster := include "[= prefix =].fullname" . }}
-{{- $server := printf "%s.%s.svc:[= listeners[0].port =]" ([= bootstrapName =]) .Release.Namespace }}
+{{- $listeners := dict }}
+{{- range list "client" "external" }}{{ $_ := dict "protocol" (include "[= prefix =].protocol" (list $ .)) "servers" (include "[= prefix =].servers" (list $ .)) | set $listeners . }}{{ end }}
 {{- $files := dict }}
 {{- range $login := include "[= prefix =].logins" . | fromJsonArray }}
-{{- $lines := list (print "user=" .name) }}
+{{- $listener := ternary $listeners.client $listeners.external (empty .external) }}
+{{- $isCertified := eq $listener.protocol "SSL" }}
+{{- $lines := list }}
+{{- if ne $listener.protocol "PLAINTEXT" }}
+{{- $lines = ternary (.subject | default (print "CN=" .name)) .name $isCertified | print "user=" | list }}
 {{- range list[% for use in uses %] (list "[= use.field =]" "[= use.key =]")[% endfor %] }}
 {{- $key := last . }}
 {{- with get $login (first .) }}{{ $lines = print $key "=" (join "," .) | append $lines }}{{ end }}
 {{- end }}
+{{- if .fullAccess }}{{ $lines = append $lines "full.access=true" }}{{ end }}
+{{- end }}
 {{- $lines = concat $lines (list (print "cluster=" $cluster) (print "secret=" .secret)) }}
 {{- with .namespace }}{{ $lines = print "namespace=" . | append $lines }}{{ end }}
+{{- if hasPrefix "SASL" $listener.protocol }}
 {{- $lines = append $lines "scram=true" }}
 {{- with .passwordSecret }}{{ $lines = print "password.secret=" . | append $lines }}{{ end }}
-{{- $lines = append $lines "authority=[= authority =]" }}
+{{- if .external }}
+{{- $lines = regexReplaceAll ":[0-9]+" (include "[= prefix =].brokerServers" $) (int $.Values.externalAccess.port | print ":") | print "login.servers=" | append $lines }}
+{{- end }}
+{{- end }}
+{{- if hasSuffix "SSL" $listener.protocol }}{{ $lines = append $lines "authority=[= authority =]" }}{{ end }}
 {{- with .quota.consumeRate }}{{ $lines = include "[= prefix =].bytes" . | print "quota.consumer_byte_rate=" | append $lines }}{{ end }}
 {{- with .quota.mutationRate }}{{ $lines = int64 . | print "quota.controller_mutation_rate=" | append $lines }}{{ end }}
 {{- with .quota.produceRate }}{{ $lines = include "[= prefix =].bytes" . | print "quota.producer_byte_rate=" | append $lines }}{{ end }}
 {{- with .quota.requestPercent }}{{ $lines = int64 . | print "quota.request_percentage=" | append $lines }}{{ end }}
-{{- $lines = concat $lines (list (print "client.bootstrap.servers=" $server) "client.security.protocol=SASL_SSL") }}
+{{- $lines = concat $lines (list (print "client.bootstrap.servers=" $listener.servers) (print "client.security.protocol=" $listener.protocol)) }}
 {{- range .groups }}
 {{- if not (hasSuffix "*" .) }}
 {{- $lines = print "client.group.id=" . | append $lines }}
 {{- break }}
 {{- end }}
 {{- end }}
+{{- if and (eq $listener.protocol "PLAINTEXT") .quota }}{{ $lines = print "client.client.id=" .name | append $lines }}{{ end }}
+{{- if or $isCertified .subject }}{{ $lines = concat $lines (list "client.ssl.keystore.type=PEM" "client.ssl.keystore.location=[= credentialsDir =]/client.pem") }}{{ end }}
 {{- $_ := append $lines "" | join "\n" | replace `\` `\\` | set $files .file }}
 {{- end }}
 {{- toJson $files }}
@@ -211,6 +241,7 @@ superUsers: {{ first $superUsers | trimPrefix "User:" }} is the cluster's own us
 {{- $owned := list }}
 {{- range $logins }}{{ $owned = concat $owned (.owns | default list) }}{{ end }}
 {{- $names := list }}
+{{- $subjects := first $superUsers | list }}
 {{- $secrets := concat (include "[= prefix =].pullSecrets" . | fromJsonArray) $tlsSecrets }}
 {{- range $login := $logins }}
 {{- $path := print "users[" .name "]" }}
@@ -221,21 +252,36 @@ superUsers: {{ first $superUsers | trimPrefix "User:" }} is the cluster's own us
 {{- end }}
 {{- $names = append $names .name }}
 {{- $secrets = append $secrets .secret }}
-{{- if has (print "User:" .name) $superUsers }}
+{{- $protocol := include "[= prefix =].protocol" (list $ (ternary "client" "external" (empty .external))) }}
+{{- $user := ternary (.subject | default (print "CN=" .name)) .name (eq $protocol "SSL") }}
+{{- if eq $protocol "none" }}
+{{ $path }}.external: needs a listener for clients outside. Set externalAccess.enabled to true, or remove this field
+{{- else if and .subject (hasPrefix "SASL" $protocol) }}
+{{ $path }}.subject: has no effect, because the user's listener has the protocol {{ $protocol }}. Remove it, or use a listener with the protocol SSL
+{{- else if and .passwordSecret (eq $protocol "SSL") }}
+{{ $path }}.passwordSecret: has no effect, because the user's listener needs a certificate. Remove it
+{{- else if and (eq $protocol "SSL") (has (print "User:" $user) $subjects) }}
+{{ $path }}.subject: {{ $user }} is already the subject of another user or of the cluster. Give each user its own subject
+{{- end }}
+{{- if eq $protocol "SSL" }}{{ $subjects = print "User:" $user | append $subjects }}{{ end }}
+{{- if and (ne $protocol "PLAINTEXT") (has (print "User:" $user) (rest $superUsers)) }}
 {{ $path }}: is also listed in superUsers, so ACLs would not restrict it. Use a different name, or remove it from superUsers
 {{- end }}
 {{- if has .passwordSecret (concat (include "[= prefix =].credentials" $ | fromJson | keys) $tlsSecrets) }}
 {{ $path }}.passwordSecret: {{ .passwordSecret }} is already used by a user or by the cluster. Use a separate Secret that contains only this password
 {{- end }}
-{{- with .namespace }}
+{{- with and (not .external) .namespace }}
 {{- include "[= prefix =].unreachable" (list $ "[= listeners[0].name =]" . (print "the user " $login.name)) }}
 {{- end }}
-{{- if not (pick .[% for use in uses %] "[= use.field =]"[% endfor %]) }}
+{{- $uses := pick .[% for use in uses %] "[= use.field =]"[% endfor %] }}
+{{- if not (or $uses .fullAccess) }}
 {{ $path }}: may not use any topic. Add produces or consumes, such as consumes: [orders], or remove the user
+{{- else if and $uses .fullAccess }}
+{{ $path }}.fullAccess: includes all other permissions, so these would not restrict the user. Remove fullAccess, or remove {{ keys $uses | sortAlpha | join " and " }}
 {{- end }}
 {{- range $field, $given := pick .[% for use in uses %][% if not use.isShared %] "[= use.field =]"[% endif %][% endfor %] }}
 {{- if has "*" $given }}
-{{ $path }}.{{ $field }}: "*" also matches the names of other users. Use a prefix such as {{ $login.name }}-*
+{{ $path }}.{{ $field }}: "*" also matches the names of other users. Use a prefix such as {{ $login.name }}-*, or give the user fullAccess: true instead of its lists
 {{- end }}
 {{- end }}
 {{- range $field, $given := pick . "consumes" "produces" }}
@@ -328,11 +374,14 @@ To delete them, list one topic in the value topics.
 [# part: tls-login-notes #]
 {{- if .Values.tls.enabled }}
 {{- range .Values.users }}
+{{- $protocol := include "[= prefix =].protocol" (list $ (ternary "client" "external" (empty .external))) }}
 
-The Secret {{ .secret | default (print .name "-kafka-credentials") }}{{ with .namespace }} in the namespace {{ . }}{{ end }} has the password and the client.properties of the user {{ .name }}.
+The Secret {{ .secret | default (print .name "-kafka-credentials") }}{{ with .namespace }} in the namespace {{ . }}{{ end }} has the {{ if hasPrefix "SASL" $protocol }}password and the {{ end }}client.properties of the user {{ .name }}.
+{{- if eq $protocol "SSL" }} Its ssl.keystore.location must contain the user's key, and a certificate for {{ .subject | default (print "CN=" .name) }} from the cluster's CA.{{ end }}
+{{- if eq $protocol "PLAINTEXT" }} This user has no password and no ACLs, because the listener client has no logins.{{ end }}
 {{- end }}
 
-Clients log in with SCRAM-SHA-512 over TLS. To create users with their ACLs, list them in the value users.
+With SASL, clients log in with SCRAM-SHA-512{{ with .Values.plainUsers.names }}, and {{ join ", " . }} also with PLAIN{{ end }}. To create users with their ACLs, list them in the value users.
 To save a user's settings for Kafka's Java clients, run this command with the namespace of the user's Secret:
 
     kubectl -n {{ .Release.Namespace }} get secret USER-kafka-credentials -o 'jsonpath={.data.client\.properties}' | base64 -d >client.properties

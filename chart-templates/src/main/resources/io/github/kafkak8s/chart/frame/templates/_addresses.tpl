@@ -1,6 +1,11 @@
 [% include "switches/external-balancers" %]
 {{- /* What is wrong with the IP families, the egress rules, the service mesh and the load balancers, each problem in a line. Argument: the root. */}}
 {{- define "[= prefix =].networkProblems" -}}
+[% if helm.isValue("service.name") %]
+{{- if regexMatch (include "[= prefix =].fullname" . | printf "^%s-(.*-headless|(bootstrap|broker.*-[0-9]+)-[a-z0-9]+[% for companion in cluster.companions() %]|[= companion.name() =][% endfor %])$") .Values.service.name }}
+service.name: {{ .Values.service.name }} is reserved for another Service of this chart. Use a different name
+{{- end }}
+[% endif %]
 {{- if and (gt (len .Values.ipFamilies) 1) (not (hasSuffix "DualStack" .Values.ipFamilyPolicy)) }}
 ipFamilies: Kubernetes rejects two IP families for a single-stack Service. Set ipFamilyPolicy to PreferDualStack, or list one IP family
 {{- end }}

@@ -70,8 +70,10 @@ of values; the root.
 {{- end }}
 [% endif %]
 [% if helm.isValue("tls.enabled") %]
-{{- if and $other (ne (hasSuffix "SSL" $port) (hasSuffix "SSL" $other)) }}
-{{- $instead = printf "Keep %stls.enabled at %t until you can change the settings of all clients" $.values (hasSuffix "SSL" $port) }}
+{{- if and $other (ne $old.acls $new.acls) (ne (regexFind " .*" $port) (regexFind " .*" $other)) }}
+{{- $instead = printf "Keep %stls.enabled at %t until you can change the settings of all clients" $.values $old.acls }}
+{{- else if and $other (ne (regexFind " .*" $port) (regexFind " .*" $other)) }}
+{{- $instead = printf "Keep %s%s.protocol at%s until you can change the settings of all clients" $.values (ternary "externalAccess" "listeners.client" (eq $listener "external")) (regexFind " .*" $port) }}
 {{- end }}
 [% endif %]
 {{- $says = append $says (printf "listener %s would change from %s to %s, so its clients would be cut off. %s" $listener $port ($other | default "no listener") $instead) }}
@@ -88,7 +90,7 @@ of values; the root.
 {{- /* Only the Secret knows the users of a JAAS entry. */}}
 {{- $unknown := "the users of a JAAS entry" }}
 {{- if and $lost (not (has $unknown $is.users)) (not (and (has $unknown $lost) $is.users)) }}
-{{- $harms = append $harms (list "clients" $set (printf "clients that log in to listener %s with PLAIN as %s would be cut off. Keep these users in plainUsers(…) until no client uses them" $was.listener (join ", " $lost)) (print ":" $is.listener)) }}
+{{- $harms = append $harms (list "clients" $set (printf "clients that log in to listener %s with PLAIN as %s would be cut off. Keep these users in [= "plainUsers.names" if helm.isValue("plainUsers.names") else "plainUsers(…)" =] until no client uses them" $was.listener (join ", " $lost)) (print ":" $is.listener)) }}
 {{- end }}
 {{- end }}
 {{- end }}
@@ -111,7 +113,12 @@ of values; the root.
 {{- $type := dig "spec" "type" "" (get $next $name | default dict) }}
 {{- if $known }}
 {{- else if not (hasKey $next $name) }}
-{{- $harms = append $harms (list "clients" $name (printf "the Service %s would be deleted, so clients that use it would find no broker. Keep its name in the description with .networking(n -> n.bootstrapService(\"%s\"))" $name $name)) }}
+[% if helm.isValue("service.name") %]
+{{- $keep := include "[= prefix =].setValue" (list $.root "service.name" (toJson $name)) | print "To keep its name, " }}
+[% else %]
+{{- $keep := printf "Keep its name in the description with .networking(n -> n.bootstrapService(\"%s\"))" $name }}
+[% endif %]
+{{- $harms = append $harms (list "clients" $name (printf "the Service %s would be deleted, so clients that use it would find no broker. %s" $name $keep)) }}
 {{- else if lt (get $types $type) (get $types ($service.spec.type | default "")) }}
 {{- $harms = append $harms (list "clients" $name (printf "the Service type would change from %s to %s, which immediately cuts off its external clients. First move them to a listener with access from outside" $service.spec.type $type)) }}
 {{- end }}

@@ -8,6 +8,13 @@
 {{ .Values.fullnameOverride | default (ternary .Release.Name (printf "%s-%s" .Release.Name .Chart.Name) .Chart.IsRoot) }}
 {{- end }}
 
+[% if helm.isValue("service.name") %]
+{{- /* Name of the Service that clients connect to first. */}}
+{{- define "[= prefix =].bootstrap" -}}
+{{ .Values.service.name | default (include "[= prefix =].fullname" . | printf "%s-bootstrap") }}
+{{- end }}
+
+[% endif %]
 {{- /*
 Labels or annotations, each in a line: for some texts, toYaml would write nothing at all. Where several maps have an entry, the last one
 counts. Argument: the indentation, maps.
@@ -157,14 +164,15 @@ Argument: the root, the own limit, the request. */}}
 
 {{- /* Whom no ACL limits: the cluster itself, then administrators. */}}
 {{- define "[= prefix =].superUsers" -}}
-[% if cluster.security().step().isPresent() %]User:ANONYMOUS;[% endif %]User:[= subject =]{{ range .Values.superUsers }};User:{{ . | replace "\\" "\\\\" }}{{ end }}
+[% if cluster.security().step().isPresent() %]User:ANONYMOUS;[% endif %]User:[= subject =]{{ range .Values.superUsers }};User:{{ . | replace "\\" "\\\\" }}{{ end }}[% if helm.isSwitch("tls.enabled") %]{{ if eq .Values.listeners.client.protocol "PLAINTEXT" }};User:ANONYMOUS{{ end }}[% elif layout.exemptsAnonymous() and cluster.security().step().isEmpty() %];User:ANONYMOUS[% endif %]
+
 {{- end }}
 [% endif %]
 [% if layout.isWithKRaft() and cluster.clusterId().isEmpty() %]
 
-{{- /* Kafka's cluster id: follows from namespace and name, so it never changes between two renders. */}}
+{{- /* Kafka's cluster id. By default, it follows from namespace and name, so it never changes between two renders. */}}
 {{- define "[= prefix =].clusterId" -}}
-{{ printf "%s/%s" .Release.Namespace (include "[= prefix =].fullname" .) | sha256sum | trunc 21 }}A
+{{ .Values.clusterId | default (printf "%s/%s" .Release.Namespace (include "[= prefix =].fullname" .) | sha256sum | trunc 21 | printf "%sA") }}
 {{- end }}
 [% endif %]
 

@@ -326,16 +326,18 @@ root, the rendered one with what belongs to it: whoever may not create volumes o
 {{- $policy = lookup "networking.k8s.io/v1" "NetworkPolicy" $namespace $rendered.metadata.name }}
 {{- end }}
 {{- $services := dict }}
+{{- $files := (lookup "v1" "ConfigMap" $namespace (include "[= prefix =].configMap" $set | default "-")).data }}
 {{- with (last .).services }}
-{{- /* Its name by default, too: the description may have given it another one since. */}}
-{{- range $name := keys . | sortAlpha | concat (list (include "[= prefix =].fullname" (first $) | printf "%s-bootstrap")) }}
+{{- /* The running bootstrap Service may have another name than the rendered one. */}}
+{{- $bootstrap := get ($files | default dict) "[= factsFile =]" | regexFind "(?m)^bootstrap-service=.*" | trimPrefix "bootstrap-service=" }}
+{{- range $name := keys . | sortAlpha | concat (list ($bootstrap | default (include "[= prefix =].fullname" (first $) | printf "%s-bootstrap"))) }}
 {{- $service := lookup "v1" "Service" $namespace $name }}
 {{- if include "[= prefix =].owns" (list (first $) $service) }}
 {{- $_ := set $services $name $service }}
 {{- end }}
 {{- end }}
 {{- end }}
-{{- dict "set" $set "policy" $policy "services" $services "files" (lookup "v1" "ConfigMap" $namespace (include "[= prefix =].configMap" $set | default "-")).data[% if guard.staticVolumes() %] "volumes" $volumes[% endif %] | toJson }}
+{{- dict "set" $set "policy" $policy "services" $services "files" $files[% if guard.staticVolumes() %] "volumes" $volumes[% endif %] | toJson }}
 {{- else }}
 {{- dict | toJson }}
 {{- end }}

@@ -1,5 +1,6 @@
 package io.github.kafkak8s.chart.values.trees;
 
+import io.github.kafkak8s.check.Grammar;
 import io.github.kafkak8s.chart.values.schema.Schemas;
 import io.github.kafkak8s.check.NameRules;
 import io.github.kafkak8s.check.provisioning.ApplicationRules;
@@ -16,6 +17,11 @@ import java.util.TreeSet;
 
 /** Applications as entries of the value {@code users}. */
 public final class Users {
+    /** The field for users outside Kubernetes, and the name of their listener. */
+    public static final String EXTERNAL = "external";
+
+    private static final String FULL_ACCESS = "fullAccess";
+    private static final String SUBJECT = "subject";
     private static final String NAMESPACE = "namespace";
     private static final String QUOTA = "quota";
     private static final String PRODUCE_RATE = "produceRate";
@@ -63,6 +69,9 @@ public final class Users {
                         number,
                         MUTATION_RATE,
                         number)));
+        fields.put(FULL_ACCESS, Schemas.FLAG);
+        fields.put(EXTERNAL, Schemas.FLAG);
+        fields.put(SUBJECT, Schemas.pattern("^" + Grammar.SUBJECT + "$", "a certificate subject such as CN=shop,O=example, without spaces after commas"));
         fields.put(SECRET, Schemas.DNS_NAME);
         fields.put(PASSWORD_SECRET, Schemas.DNS_NAME);
         Map<String, Object> password = Schemas.never(
@@ -99,14 +108,14 @@ public final class Users {
         }
         return new Application(
                 (String) tree.get("name"),
-                Optional.empty(),
+                Optional.of(EXTERNAL).filter(listener -> Boolean.TRUE.equals(tree.get(EXTERNAL))),
                 uses,
                 Optional.ofNullable((String) tree.get(SECRET)),
                 Optional.ofNullable((String) tree.get(PASSWORD_SECRET)),
-                Optional.empty(),
+                Optional.ofNullable((String) tree.get(SUBJECT)),
                 Optional.ofNullable((String) tree.get(NAMESPACE)),
                 quota(Trees.textsAt(tree, QUOTA)),
-                Optional.empty());
+                Optional.empty(), Boolean.TRUE.equals(tree.get(FULL_ACCESS)));
     }
 
     private static ClientQuota quota(Map<String, String> limits) {

@@ -1,0 +1,83 @@
+package io.github.kafkak8s.chart.switches;
+
+import java.util.Set;
+import io.github.kafkak8s.model.pod.PodSecurity;
+import java.util.TreeSet;
+import io.github.kafkak8s.layout.PodNames;
+import io.github.kafkak8s.chart.values.Rows;
+import java.util.stream.Stream;
+import io.github.kafkak8s.model.KafkaCluster;
+import io.github.kafkak8s.layout.PodSet;
+import io.github.kafkak8s.check.pods.MountRules;
+import java.util.EnumSet;
+import java.util.Map;
+import java.util.Optional;
+import io.github.kafkak8s.chart.values.schema.Schemas;
+import io.github.kafkak8s.check.SecretPatterns;
+import java.util.List;
+import io.github.kafkak8s.chart.values.GroupChanges;
+import io.github.kafkak8s.check.pods.JvmRules;
+import io.github.kafkak8s.records.Copy;
+import io.github.kafkak8s.layout.Layout;
+import io.github.kafkak8s.chart.values.trees.Containers;
+import io.github.kafkak8s.chart.values.ValueBuilder;
+
+/** What users of Helm expect of every chart: added containers and volumes, JVM options, ephemeral storage, and user and group IDs. */
+final class PodExtrasSwitch implements Switch {
+    private static final Set<PodSet.Kind> ALL = EnumSet.allOf(PodSet.Kind.class);
+
+    @Override
+    public List<Obstacle> obstacles() {
+        return List.of(Obstacle.POOLS);
+    }
+
+    /** This switch has no flag. Each of its values is empty by default. */
+    @Override
+    public KafkaCluster on(KafkaCluster cluster) {
+        return cluster;
+    }
+
+    @Override
+    public void rows(Rows rows, KafkaCluster fully) {
+        Layout layout = Layout.of(fully);
+        PodExtras.of(layout).forEach(extras -> extras.rows(rows));
+        PodSecurity described = fully.brokers().pods().security();
+        boolean isShared = layout.podSets().stream().allMatch(podSet -> podSet.group().pods().security().equals(described));
+        if (isShared && Stream.of(described.user(), described.group(), described.fsGroup()).allMatch(Optional::isPresent)) {
+            // Before openshift, which removes the IDs.
+            Rows ids = rows.before("openshift").in("podSecurityContext.");
+            id(ids.at("runAsUser", "user ID").probes(2001L, 2002L).doc("User ID of all containers. On a running cluster, change it only together with fsGroup."), 1, described, PodSecurity::user);
+            id(ids.at("runAsGroup", "group ID").probes(3001L, 3002L).doc("Group ID of all containers."), 0, described, PodSecurity::group);
+            id(ids.at("fsGroup", "group of the volumes").probes(4001L, 4002L).doc("Group ID that owns the volumes."), 0, described, PodSecurity::fsGroup);
+        }
+    }
+
+    private static void id(ValueBuilder row, long least, PodSecurity described, Copy.Component<PodSecurity, Optional<Long>> id) {
+        row.schema(Schemas.integer(least, Integer.MAX_VALUE))
+                .integer(id.apply(described).orElseThrow(), (before, number) -> GroupChanges.changeAll(before, ALL, pods -> pods.security(Copy.with(pods.security(), id, Optional.of((long) number)))));
+    }
+
+    @Override
+    public Map<String, String> sections() {
+        return Map.of("podSecurityContext", "IDs of all pods. The other security settings are fixed, and meet the Pod Security Standard restricted.");
+    }
+
+    @Override
+    public void derived(DerivedRows rows) {
+        PodExtras.of(Layout.of(rows.cluster())).forEach(extras -> extras.derived(rows));
+    }
+
+    @Override
+    public void variables(Variables variables) {
+        Map<String, Object> context = variables.ofTemplates();
+        context.put("extras", PodExtras.of(variables.on()).stream().map(PodExtras::variables).toList());
+        context.put("extraRules", Map.of(
+                "containers", String.join("|", new TreeSet<>(PodNames.CONTAINERS)),
+                "volumes", PodNames.VOLUMES.pattern(),
+                "ofRuntime", MountRules.OF_RUNTIME,
+                "options", JvmRules.REFUSED,
+                "secretName", SecretPatterns.NAME,
+                "harmless", SecretPatterns.HARMLESS,
+                "cpu", Containers.CPU));
+    }
+}
