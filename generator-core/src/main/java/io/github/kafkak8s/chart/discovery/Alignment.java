@@ -1,5 +1,6 @@
 package io.github.kafkak8s.chart.discovery;
 
+import java.util.function.UnaryOperator;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -109,22 +110,34 @@ final class Alignment {
         return size(bySection) < Integer.MAX_VALUE ? bySection : byBlock(texts);
     }
 
-    /** For texts with optional blocks that repeat each other's lines: a line belongs to the last one that its text has only once. */
+    /**
+     * For texts with optional blocks that repeat each other's lines: a line belongs to the last one that its text has only once. If no
+     * other line of a text begins alike, only the beginning counts, so that the rest may differ.
+     */
     private static List<List<String>> byBlock(List<List<Object>> texts) {
-        Set<Object> repeated = new HashSet<>();
-        for (List<Object> lines : texts) {
-            Set<Object> seen = new HashSet<>();
-            lines.stream().filter(line -> !seen.add(line)).forEach(repeated::add);
-        }
+        Set<String> repeated = repeated(texts, line -> line);
+        Set<String> alike = repeated(texts, Alignment::beginning);
         List<List<String>> all = new ArrayList<>();
         for (List<Object> lines : texts) {
             List<String> keys = new ArrayList<>();
-            for (Object line : lines) {
-                keys.add(repeated.contains(line) && !keys.isEmpty() ? keys.get(keys.size() - 1) : line.toString());
+            for (Object any : lines) {
+                String line = any.toString();
+                String own = alike.contains(beginning(line)) ? line : beginning(line);
+                keys.add(repeated.contains(line) && !keys.isEmpty() ? keys.get(keys.size() - 1) : own);
             }
             all.add(counted(keys));
         }
         return all;
+    }
+
+    /** The parts that several lines of one text have. */
+    private static Set<String> repeated(List<List<Object>> texts, UnaryOperator<String> part) {
+        Set<String> repeated = new HashSet<>();
+        for (List<Object> lines : texts) {
+            Set<String> seen = new HashSet<>();
+            lines.stream().map(line -> part.apply(line.toString())).filter(one -> !seen.add(one)).forEach(repeated::add);
+        }
+        return repeated;
     }
 
     private static List<List<String>> byBeginning(List<List<Object>> texts, boolean sections) {

@@ -100,11 +100,11 @@ final class LoginValues {
         rows.add(plain + "script", "PLAIN users", Type.LIST, Use.CONTENT,
                 layout -> LoginScript.plainVariables(PlainLogins.listeners(layout.brokers())).lines().toList());
         for (String name : List.of(CLIENT, ExternalAccessSwitch.EXTERNAL)) {
-            rows.add(plain + name, "PLAIN users", Type.TEXT, Use.CONTENT, layout -> PlainLogins.listeners(layout.brokers()).stream()
+            rows.add(plain + name, "PLAIN users", Type.OPTIONAL, Use.FALLBACK, layout -> PlainLogins.listeners(layout.brokers()).stream()
                     .filter(one -> one.name().equals(name))
                     .findFirst()
                     .map(one -> PlainLogins.entry(one, ""))
-                    .orElse(null));
+                    .orElse(""));
         }
     }
 

@@ -14,7 +14,7 @@
 {{- $script := list }}
 {{- $secret := .Values.plainUsers.existingSecret }}
 {{- range $listener := list "client" "external" }}
-{{- if include "[= prefix =].protocol" (list $ .) | hasPrefix "SASL" }}
+{{- if include "[= prefix =].protocol" (list $ .) | hasPrefix "SASL" | and $.Values.plainUsers.names }}
 {{- $entry := "org.apache.kafka.common.security.plain.PlainLoginModule required" }}
 {{- range $.Values.plainUsers.names }}
 {{- $variable := replace "_" "_5f" . | replace "-" "_2d" | replace "." "_2e" | printf "PLAIN_PASSWORD_%s_%s" $listener }}
