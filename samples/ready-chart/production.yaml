@@ -1,4 +1,4 @@
-# For releases that were installed with this file. Their brokers are also the controllers, so their number is fixed.
+# For releases that were installed with this file. Their brokers are also the controllers. To add brokers, set voters.
 # For a new release, use charts/kafka/values-production.yaml.
 resources:
   requests:

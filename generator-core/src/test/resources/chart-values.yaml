@@ -2,6 +2,7 @@
 Name and brokers:
   fullnameOverride: orders
   replicaCount: 5
+  voters: 3
   leavingBrokers: 2
   rebalancing: 50Mi
   finalizedVersion: 4.1.1

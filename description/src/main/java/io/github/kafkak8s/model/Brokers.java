@@ -74,8 +74,8 @@ public record Brokers(
     }
 
     /**
-     * Changes the number of brokers. With {@link KRaft#combined()}, this is also the size of the controller quorum, so you cannot change it
-     * on a running cluster.
+     * Changes the number of brokers. With {@link KRaft#combined()}, set {@link KRaft.Combined#voters(int)} when you add brokers to a
+     * running cluster, so that the number of controllers stays the same.
      *
      * <p>Caution: when you grow from two brokers to three or more, the default {@code min.insync.replicas} rises to 2, but existing topics
      * keep their replication factor. Topics with a factor of 2 then reject writes with {@code acks=all} while a broker restarts. Raise

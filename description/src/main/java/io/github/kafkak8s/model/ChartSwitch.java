@@ -11,7 +11,7 @@ package io.github.kafkak8s.model;
  */
 public enum ChartSwitch {
     /**
-     * Adds {@code controller.enabled} for dedicated controllers, and makes the numbers of brokers and controllers values. Requires combined
+     * Adds {@code controller.enabled} for dedicated controllers, and the values {@code replicaCount} and {@code voters}. Requires combined
      * mode, the default node ids, one claim for each pod, and no listener with access from outside.
      */
     CONTROLLERS,

@@ -1,5 +1,6 @@
 package io.github.kafkak8s.model;
 
+import java.util.Optional;
 import io.github.kafkak8s.model.pod.Resources;
 import io.github.kafkak8s.model.storage.Storage;
 import io.github.kafkak8s.model.unit.Cpu;
@@ -39,9 +40,9 @@ public sealed interface KRaft extends Coordination {
     }
 
     /**
-     * Selects combined mode, in which every broker is also a controller. Use this mode for development and small
-     * clusters. Each restart of a pod stops both a broker and a controller, and the number of brokers is the size of
-     * the quorum.
+     * Selects combined mode, in which brokers are also the controllers. Use this mode for development and small
+     * clusters. Each restart of such a pod stops both a broker and a controller. To add brokers that are not
+     * controllers, set {@link Combined#voters(int)}.
      */
     static Combined combined() {
         return new Combined();
@@ -167,6 +168,28 @@ public sealed interface KRaft extends Coordination {
         }
     }
 
-    /** Combined mode, in which every broker is also a controller. */
-    record Combined() implements KRaft {}
+    /**
+     * Combined mode, in which brokers are also the controllers.
+     *
+     * @param voters the number of brokers that are also controllers, if the description sets it
+     */
+    record Combined(Optional<Integer> voters) implements KRaft {
+
+        /** Creates combined mode with the default number of voters. */
+        public Combined() {
+            this(Optional.empty());
+        }
+
+        /**
+         * Sets how many brokers are also controllers, counted from the first pod: 1, 3 or 5. The other pods are plain
+         * brokers, which you can add and remove. The chart then has the value {@code replicaCount}. Default: all
+         * brokers are controllers, except in a cluster of four brokers, which has three controllers.
+         *
+         * <p>Caution: you cannot change the number of controllers of a running cluster. To grow a cluster that
+         * started with three brokers, use {@code voters(3)}. Setting the current number restarts no pod.
+         */
+        public Combined voters(int voters) {
+            return Copy.with(this, Combined::voters, Optional.of(voters));
+        }
+    }
 }

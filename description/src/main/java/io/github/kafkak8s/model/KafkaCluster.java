@@ -143,7 +143,7 @@ public record KafkaCluster(
 
     /**
      * Sets where the cluster stores its metadata: in {@link KRaft} controllers or in {@link ZooKeeper}. Default: {@link KRaft#combined()}, in
-     * which the brokers are also the controllers.
+     * which the first brokers are also the controllers.
      */
     public KafkaCluster coordination(Coordination coordination) {
         return Copy.with(this, KafkaCluster::coordination, coordination);

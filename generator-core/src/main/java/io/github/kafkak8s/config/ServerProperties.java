@@ -210,10 +210,9 @@ public final class ServerProperties {
     /** All controllers, as {@code controller.quorum.voters} lists them. */
     public static String voters(Layout layout) {
         PodSet controllers = layout.controllers().orElseGet(layout::brokers);
-        List<String> hosts = controllers.hosts();
         int port = layout.control().get(0).port().number();
-        return IntStream.range(0, hosts.size())
-                .mapToObj(ordinal -> controllers.nodeIds().of(ordinal) + "@" + hosts.get(ordinal) + ":" + port)
+        return IntStream.range(0, controllers.voters())
+                .mapToObj(ordinal -> controllers.nodeIds().of(ordinal) + "@" + controllers.pod(ordinal) + controllers.domain() + ":" + port)
                 .collect(Collectors.joining(","));
     }
 

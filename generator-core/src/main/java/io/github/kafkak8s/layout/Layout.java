@@ -265,9 +265,14 @@ public final class Layout {
         return !isWithZooKeeper();
     }
 
-    /** Whether the brokers, without those of pools, are the controllers, too. */
+    /** Whether the first brokers, never those of pools, are the controllers, too. */
     public boolean isCombined() {
         return cluster.coordination() instanceof KRaft.Combined;
+    }
+
+    /** The number of controllers in combined mode, if it does not follow from the number of brokers. */
+    public Optional<Integer> describedVoters() {
+        return cluster.coordination() instanceof KRaft.Combined combined ? combined.voters() : Optional.empty();
     }
 
     /** Where ZooKeeper is, generated or not: a connect string. */

@@ -95,9 +95,18 @@ public record PodSet(Layout layout, Kind kind, Optional<String> pool, String pat
         return kind == Kind.BROKER ? layout.clientListeners() : List.of();
     }
 
-    /** Whether a majority of the pods keeps the metadata: controllers, ZooKeeper servers, or brokers that are controllers too. */
+    /** Whether the set has {@linkplain #voters voters}: controllers, ZooKeeper servers, or brokers that are controllers too. */
     public boolean isQuorum() {
         return kind != Kind.BROKER || (layout.isCombined() && pool.isEmpty());
+    }
+
+    /** How many of the pods vote on the metadata, counted from the first pod. Further pods are plain brokers. */
+    public int voters() {
+        if (kind != Kind.BROKER) {
+            return group.count();
+        }
+        // Four is no size of a quorum, so the default cluster of three can get one more broker without an option.
+        return isQuorum() ? layout.describedVoters().orElse(group.count() == 4 ? 3 : group.count()) : 0;
     }
 
     /** Whether these are controllers that decide who votes. */

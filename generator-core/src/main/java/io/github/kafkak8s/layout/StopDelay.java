@@ -39,10 +39,10 @@ public final class StopDelay {
         return podSet.kind() == PodSet.Kind.BROKER ? Duration.ZERO : OF_COORDINATION;
     }
 
-    /** How many of the others must run so that the quorum survives the stop of one; 0 if it cannot, or if the pods are none. */
+    /** How many of the other voters must run so that the quorum survives the stop of one; 0 if it cannot, or if the pods are none. */
     public static int majorityOfOthers(PodSet podSet) {
-        int size = podSet.group().count();
-        return podSet.isQuorum() && size > 2 ? size / 2 + 1 : 0;
+        int size = podSet.voters();
+        return size > 2 ? size / 2 + 1 : 0;
     }
 
     /** The longest time that a pod waits for others before it begins to stop. */

@@ -47,7 +47,7 @@ final class LossBudget {
                                     + lostDisks(Math.min(factor - 1, votes), Math.min(minimum - 1, votes))));
         }
         for (PodSet podSet : layout.podSets()) {
-            int voters = podSet.group().count();
+            int voters = podSet.voters();
             int most = (voters - 1) / 2;
             String member = podSet.isKafka() ? "controller" : "ZooKeeper server";
             page.itemIf(
@@ -64,7 +64,7 @@ final class LossBudget {
 
     /** The number of these brokers that the quorum can lose. A broker that is also a controller loses metadata and its vote with its disk. */
     private static int votes(PodSet brokers) {
-        return brokers.isQuorum() ? (brokers.group().count() - 1) / 2 : Integer.MAX_VALUE;
+        return brokers.isQuorum() ? (brokers.voters() - 1) / 2 : Integer.MAX_VALUE;
     }
 
     private static String lostDisks(int inSync, int always) {
@@ -93,11 +93,13 @@ final class LossBudget {
             copies(page, ServerProperties.replication(podSet.cluster()), votes(podSet));
         }
         if (podSet.isQuorum()) {
-            int voters = podSet.group().count();
+            int voters = podSet.voters();
             int most = (voters - 1) / 2;
+            boolean areAll = voters == podSet.group().count();
             page.item((most == 0
-                            ? "Every " + name + " pod must keep its metadata. If you lose a pod,"
-                            : (voters - most) + " of the " + voters + " " + name
+                            ? (areAll ? "Every " : "The first ") + name + " pod must keep its metadata. If you lose "
+                                    + (areAll ? "a" : "that") + " pod,"
+                            : (voters - most) + " of the " + (areAll ? "" : "first ") + voters + " " + name
                                     + " pods must keep their metadata. You can lose " + pods(most)
                                     + " at a time, and each new pod must catch up before you lose another. If you lose more,")
                     + " Kafka loses its metadata, and you can no longer access your topics.");

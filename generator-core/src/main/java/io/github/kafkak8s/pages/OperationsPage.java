@@ -76,7 +76,8 @@ public final class OperationsPage {
     private void lostDisks() {
         Predicate<PodSet> replicated = podSet -> podSet.group().count() > 1;
         page.when("REPLICATED", layout.podSets().stream().anyMatch(replicated))
-                .when("REPLICATED_QUORUM", layout.podSets().stream().anyMatch(replicated.and(PodSet::isQuorum)))
+                .when("REPLICATED_QUORUM", layout.podSets().stream().anyMatch(podSet -> podSet.voters() > 1))
+                .when("SINGLE_VOTER", layout.brokers().voters() == 1)
                 .with("QUORUMS", each(PodSet::isQuorum, podSet -> "`" + podSet.name() + "`", " or "))
                 .with(
                         "REPLACE_POD",

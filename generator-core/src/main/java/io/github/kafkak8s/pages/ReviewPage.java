@@ -93,9 +93,16 @@ public final class ReviewPage {
         if (layout.zooKeeper().isPresent()) {
             return "The cluster has its own ZooKeeper ensemble";
         }
-        return layout.controllers().isPresent()
-                ? "The cluster has dedicated KRaft controllers"
-                : "The brokers are also KRaft controllers (combined mode)";
+        if (layout.controllers().isPresent()) {
+            return "The cluster has dedicated KRaft controllers";
+        }
+        int voters = layout.brokers().voters();
+        if (voters == layout.brokers().group().count()) {
+            return "The brokers are also KRaft controllers (combined mode)";
+        }
+        return voters == 1
+                ? "The first broker is also the KRaft controller (combined mode)"
+                : "The first " + voters + " brokers are also KRaft controllers (combined mode)";
     }
 
     /** The lines of a Mermaid diagram. */

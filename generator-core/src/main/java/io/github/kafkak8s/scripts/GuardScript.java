@@ -41,6 +41,7 @@ public final class GuardScript {
     private static String voters(PodSet podSet) {
         return TextFile.of(GuardScript.class, "guard-voters.sh")
                 .when("DYNAMIC_QUORUM", podSet.layout().podSets().stream().anyMatch(PodSet::isDynamicQuorum))
+                .when("COMBINED", podSet.layout().isCombined())
                 .text();
     }
 

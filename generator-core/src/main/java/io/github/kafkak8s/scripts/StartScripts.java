@@ -105,6 +105,8 @@ public final class StartScripts {
                 .with("ZONE_FILE", PodPaths.ZONE_FILE)
                 .with("ZONE_VARIABLE", ZONE_VARIABLE)
                 .with("POD_SETTINGS", settings)
+                .with("ID", NodeTools.id(podSet))
+                .when("COMBINED", broker && podSet.isQuorum())
                 .when(
                         "MIGRATING_CONTROLLER",
                         !broker && podSet.isMigrating() && !podSet.layout().hasAcls())

@@ -29,7 +29,7 @@ public final class StopScript {
         long most = StopDelay.waiting(podSet).toSeconds();
         return script("stop-broker.sh", most)
                 .when("NEEDS_MAJORITY", majority > 0)
-                .with("MAJORITY_AND", majority > 0 ? "others " + majority + " && " : "")
+                .with("MAJORITY_AND", majority > 0 ? "others " + majority + " \"$(voters)\" && " : "")
                 .when("POOLS", pools.size() > 1)
                 .with("POOL_COUNT", pools.size())
                 .with("POOL_INDEX", pools.indexOf(podSet))

@@ -28,6 +28,11 @@ fi
   echo "# This pod"
 @POD_SETTINGS@
 } >"$config"
+#@if COMBINED
+#@ Kafka takes the last value of a key. guard.sh compares the lines above "This pod" with the ConfigMap, so they must stay.
+@NO_RESTART@ It turns a pod that is not a voter into a plain broker.
+grep -Eq "^controller[.]quorum[.]voters=(.*,)?@ID@@" "$config" || { plain=$(sed -En 's/^(process[.]roles=broker),controller$/\1/p; /^(advertised[.])?listeners=/s/,CONTROLLER(_TLS)?:[^,]*//gp' "$config"); echo "$plain" >>"$config"; }
+#@end
 #@if CERTIFICATES
 /bin/sh @CONFIG_DIR@/certificates.sh
 /bin/sh @CONFIG_DIR@/certificates.sh watch &

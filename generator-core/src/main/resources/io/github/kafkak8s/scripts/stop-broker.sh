@@ -15,6 +15,10 @@ if [ -f @IN_SYNC@ ] && [ -f @SILENT@ ] && { ! answers localhost || hangs; }; the
 # Pools roll side by side: each has its own @TURN_SECONDS@ of every @ROUND_SECONDS@ seconds to stop a broker, and sees those of the others.
 turn() { now=$(date +%s); [ $((now / @TURN_SECONDS@ % @POOL_COUNT@)) -eq @POOL_INDEX@ ] && [ $((now % @TURN_SECONDS@)) -lt "$1" ]; }
 #@end
+#@if NEEDS_MAJORITY
+#@ Plain brokers and pools answer too, but have no vote.
+voters() { sed -n 's/^controller[.]quorum[.]voters=//p' @CONFIG_DIR@/server.properties | tr , '\n' | sed 's/.*@//; s/:.*//'; }
+#@end
 # Whether each partition that this broker has in sync has all other replicas.
 replaceable() { timeout $((end + @CHECK_SECONDS@ - $(up))) @ASK_REPLACEABLE@ >/dev/null 2>&1; }
 #@if POOLS

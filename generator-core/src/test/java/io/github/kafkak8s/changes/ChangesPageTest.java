@@ -90,7 +90,7 @@ class ChangesPageTest {
                 and can do more harm.
 
                 The example cluster has three dedicated controllers and three brokers, each with one PersistentVolumeClaim. In *combined mode*,
-                the brokers are also the controllers.
+                the first brokers are also the controllers.
                 """);
         for (Section section : Catalogue.sections()) {
             text.append("\n## ").append(section.title()).append("\n\n");

@@ -249,8 +249,8 @@ class RefusalsTest {
         assertThat(changes(COMBINED.brokers(Brokers.of(1)), COMBINED).refusals())
                 .singleElement()
                 .asString()
-                .startsWith("brokers.count (voters:shop-broker:3): changes from 1 to 3. ")
-                .endsWith(" Keep Brokers.of(1). To add brokers, use brokerPool(…).");
+                .startsWith("coordination.voters (voters:shop-broker:3): changes from 1 to 3. ")
+                .endsWith(" Use coordination(KRaft.combined().voters(1)), so that the other pods are plain brokers.");
         assertThat(changes(DEDICATED, DEDICATED.coordination(KRaft.dedicated(5)))
                         .refusals())
                 .singleElement()
@@ -260,7 +260,7 @@ class RefusalsTest {
                         + " separate update (Kafka 4.2 or newer); see docs/scaling.md.");
     }
 
-    /** dynamicQuorum() needs a majority that stays, and leaving(…) is refused in combined mode. */
+    /** dynamicQuorum() needs a majority that stays, and leaving(…) is refused for voters. */
     @Test
     void noOptionIsAdvisedThatWouldBeRefused() {
         assertThat(changes(DEDICATED.coordination(KRaft.dedicated(1)), DEDICATED)
@@ -272,8 +272,27 @@ class RefusalsTest {
         assertThat(changes(COMBINED.brokers(Brokers.of(5)), COMBINED).refusals())
                 .extracting(Refusal::instead)
                 .containsExactly(
-                        "Keep Brokers.of(5). To add brokers, use brokerPool(…).",
-                        "Keep Brokers.of(5), because you cannot remove brokers in combined mode.");
+                        "Keep at least Brokers.of(5).",
+                        "Keep at least Brokers.of(5), because you cannot remove brokers that are also controllers.");
+    }
+
+    @Test
+    void plainBrokersLeaveACombinedClusterAsAnyOtherCluster() {
+        KafkaCluster grown = COMBINED.coordination(KRaft.combined().voters(3))
+                .brokers(Brokers.of(5))
+                .provisioning(p -> p.rebalancing(Size.mebibytes(50)));
+
+        assertThat(changes(grown, COMBINED).refusals())
+                .singleElement()
+                .asString()
+                .contains("First keep the brokers, and add leaving(2)");
+        assertThat(changes(grown.brokers(Brokers.of(5).leaving(2)), grown.brokers(Brokers.of(3)))
+                        .refusals())
+                .isEmpty();
+        assertThat(changes(grown, grown.coordination(KRaft.combined())).refusals())
+                .singleElement()
+                .asString()
+                .contains("Use coordination(KRaft.combined().voters(3))");
     }
 
     /** Only a pool can be emptied as a whole. */

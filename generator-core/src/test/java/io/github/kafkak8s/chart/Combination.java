@@ -76,6 +76,9 @@ record Combination(
                 && !TYPES.getOrDefault(value.path(), type).equals(type)) {
             return false;
         }
+        if (value.path().equals("voters") && settings.containsKey("controller.enabled")) {
+            return Lens.isOff(settings.get("voters"));
+        }
         return value.needs()
                 .map(path -> settings.containsKey(path) && isAvailable(value(path)))
                 .orElse(true);

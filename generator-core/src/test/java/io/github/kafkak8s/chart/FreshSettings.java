@@ -171,6 +171,10 @@ final class FreshSettings {
                 if (value.key().equals("leavingBrokers")) {
                     yield random.nextInt(4) == 0 ? 1L : 0L;
                 }
+                // Most other numbers are even, or exceed the number of brokers.
+                if (value.key().equals("voters")) {
+                    yield List.of(0L, 0L, 1L, 3L, 3L, 5L).get(random.nextInt(6));
+                }
                 long least = (Long) value.schema().get("minimum");
                 long most = (Long) value.schema().get("maximum");
                 yield Math.max(least, Math.round(Math.pow((double) most, random.nextDouble())));

@@ -95,12 +95,12 @@ final class PoolBases {
                 .metrics(Metrics.javaAgent(Image.of("example.com/jmx:1")));
     }
 
-    /** Brokers know the zone of their node, and those of the pool are no controllers. */
+    /** Brokers know the zone of their node, and neither the last broker nor those of the pool are controllers. */
     static KafkaCluster knownZones() {
         return KafkaCluster.named("known")
                 .kubernetes(KubernetesVersion.V1_35)
-                .coordination(KRaft.combined())
-                .brokers(Brokers.of(3).firstNodeId(1).rack(Rack.ofZone()))
+                .coordination(KRaft.combined().voters(3))
+                .brokers(Brokers.of(4).firstNodeId(1).rack(Rack.ofZone()))
                 .brokerPool(
                         "bulk",
                         Brokers.of(1)

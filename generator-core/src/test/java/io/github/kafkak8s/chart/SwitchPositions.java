@@ -14,7 +14,7 @@ import java.util.TreeMap;
 final class SwitchPositions {
     /** The ways to turn on each switch. Those of one switch exclude each other. */
     private static final List<List<Map<String, Object>>> WAYS = List.of(
-            List.of(Map.of("controller.enabled", true, "replicaCount", 4L)),
+            List.of(Map.of("controller.enabled", true, "replicaCount", 4L), Map.of("voters", 3L, "replicaCount", 6L)),
             List.of(
                     Map.of("tls.enabled", true, "tls.issuer", "ca", "users", users()),
                     Map.of("tls.enabled", true, "tls.generated", true),

@@ -127,8 +127,11 @@ class SwitchUpgradeTest {
                                      | controller.enabled: true                             | Keep controller.enabled at false. To change it, install a second
             controller.enabled: true |                                                      | Keep controller.enabled at true. To change it, install a second
             controller.enabled: true | controller.enabled: true, controller.replicaCount: 5 | Keep controller.replicaCount at 3. To change it, install a second
-                                     | replicaCount: 5                                      | Keep replicaCount at 3. Only a release that was installed with controller.enabled=true can
-                                     | replicaCount: 1                                      | Keep replicaCount at 3. Only a release that was installed with controller.enabled=true can
+                                     | replicaCount: 5                                      | run the other pods as plain brokers, add --set voters=3.
+            replicaCount: 4          | replicaCount: 5                                      | run the other pods as plain brokers, add --set voters=3.
+            replicaCount: 5          | replicaCount: 7, voters: 3                           | run the other pods as plain brokers, add --set voters=5.
+            replicaCount: 5          | replicaCount: 4                                      | Keep replicaCount at 5 or more, because you cannot remove brokers that are also controllers
+                                     | replicaCount: 1                                      | Keep replicaCount at 3 or more, because you cannot remove brokers that are also controllers
                                      | storage.persistent: false                            | Keep storage.persistent at true. To change it, install a second
             """)
     void whatIsFixedNamesItsValue(String before, String after, String advice) throws IOException {
@@ -199,6 +202,30 @@ class SwitchUpgradeTest {
         assertThat(problems(files, after)).singleElement().asString().contains("To keep the data, set " + advice);
         assertThat(problems(files, after, "coordination:kafka")).isEmpty();
         assertThat(problems(files, before)).isEmpty();
+    }
+
+    @Test
+    void plainBrokersComeAndGoInCombinedMode() throws IOException {
+        assertThat(problems("", "replicaCount: 4")).isEmpty();
+        assertThat(problems("", "replicaCount: 5, voters: 3")).isEmpty();
+        assertThat(problems("replicaCount: 5", "replicaCount: 6, voters: 5")).isEmpty();
+        assertThat(problems("replicaCount: 5, voters: 3", "voters: 3"))
+                .singleElement()
+                .asString()
+                .contains("First keep replicaCount at 5, and set leavingBrokers to 2");
+    }
+
+    /** A scale-down leaves claims behind, so their number does not show the voters. */
+    @Test
+    void anInstallationOnTheClaimsOfPlainBrokersNamesItsVoters() throws IOException {
+        Map<String, String> five =
+                KnownObjects.atInstallation(ChartFolder.files(BASE), claims("replicaCount: 5, voters: 3"));
+        Map<String, String> four = KnownObjects.atInstallation(ChartFolder.files(BASE), claims("replicaCount: 4"));
+
+        assertThat(problems(five, "")).singleElement().asString().contains("also set voters to their number");
+        assertThat(problems(five, "voters: 3")).isEmpty();
+        assertThat(problems(four, "replicaCount: 4")).isEmpty();
+        assertThat(problems(four, "replicaCount: 5, voters: 5")).hasSize(1);
     }
 
     @Test

@@ -50,7 +50,11 @@ class SwitchValuesTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            replicaCount: 4 | replicaCount: 4 is not a useful size for a quorum
+            replicaCount: 6 | replicaCount: 6 is not a useful size for a quorum, and all brokers would be KRaft controllers. Set voters to
+            voters: 2 | voters: 2 is even
+            voters: 5 | voters: 5 is more than replicaCount, which is 3
+            voters: 3, controller: {enabled: true} | voters: has no effect with controller.enabled
+            replicaCount: 6, voters: 5, leavingBrokers: 2, rebalancing: 50Mi | cannot remove brokers that are also the controllers. Set it to at most 1
             controller: {enabled: true, replicaCount: 2} | controller.replicaCount: 2 is even
             controller: {storage: {size: 500Gi}} | For the pods that store records, use storage.size instead
             leavingBrokers: 1 | leavingBrokers: cannot remove brokers that are also the controllers

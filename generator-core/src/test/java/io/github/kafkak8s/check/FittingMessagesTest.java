@@ -148,8 +148,7 @@ class FittingMessagesTest {
     void theFixFits() {
         refused(
                 brokers(b -> b.leaving(1)),
-                "brokers.leaving: these brokers are also controllers (combined mode), so their number is"
-                        + " fixed. Remove leaving(…).");
+                "brokers.leaving: these brokers are also controllers (combined mode), so none can leave. Remove leaving(…).");
         refused(
                 kraft().coordination(KRaft.dedicated(3)).brokers(Brokers.of(1).leaving(1)),
                 "brokers.leaving: requires at least 2 brokers, because one must remain. Remove" + " leaving(…).");

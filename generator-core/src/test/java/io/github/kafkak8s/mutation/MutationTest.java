@@ -65,6 +65,7 @@ class MutationTest {
             Map.entry("External.connect", "mutated:2181"),
             Map.entry("Brokers.mountPath", "/mutated"),
             Map.entry("Brokers.leaving", 2),
+            Map.entry("Combined.voters", 1),
             Map.entry("Addresses.each", List.of("a.example.com:1", "b.example.com:1", "c.example.com:1")),
             Map.entry("Addresses.bootstrap", "mutated.example.com:30999"),
             Map.entry("ServiceSettings.brokerAnnotations", new TreeMap<>(Map.of("mutated", List.of("{id}")))),

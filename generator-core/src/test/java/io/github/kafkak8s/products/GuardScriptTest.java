@@ -122,6 +122,15 @@ class GuardScriptTest {
         assertThat(start(GOOD).exitCode()).as("after a revert").isZero();
     }
 
+    @Test
+    void moreVotersAreRefusedWithTheOptionThatKeepsThem() throws IOException, InterruptedException {
+        KafkaCluster five = GOOD.brokers(Brokers.of(5));
+        use();
+
+        assertThat(start(five).output()).contains("To add brokers, set voters to 3 in");
+        assertThat(start(five.coordination(KRaft.combined().voters(3))).exitCode()).isZero();
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"1000,1001,1002", "1002, 1000, 1001 "})
     void onlyTheNamedVotersCanBeAccepted(String named) throws IOException, InterruptedException {

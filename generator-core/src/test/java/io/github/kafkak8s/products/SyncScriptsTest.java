@@ -208,12 +208,15 @@ class SyncScriptsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"c-controller", "z-zookeeper", "both-broker"})
+    @ValueSource(strings = {"c-controller", "z-zookeeper", "both-broker", "grown-broker"})
     void aMemberOfAQuorumStopsOnceTheOthersAreAMajority(String set) throws IOException, InterruptedException {
         KafkaCluster cluster = switch (set) {
             case "c-controller" -> KafkaCluster.named("c").coordination(KRaft.dedicated(3));
             case "z-zookeeper" ->
                 KafkaCluster.named("z").version(KafkaVersion.V3_9_1).coordination(ZooKeeper.ensemble(3));
+            // The plain brokers answer too, but have no vote.
+            case "grown-broker" ->
+                KafkaCluster.named("grown").coordination(KRaft.combined().voters(3)).brokers(Brokers.of(5));
             default -> KafkaCluster.named("both");
         };
         Files.createFile(root.resolve("run/in-sync"));

@@ -98,7 +98,18 @@ final class EmptyDisk {
                                     + " brokers' topics. If the cluster is not new, restore the disk of a controller",
                             "To start without topics");
         }
-        if (hasLeader(round)) {
+        Optional<QuorumInfo> quorum = quorum(round);
+        // Combined mode has no dynamic quorum. If this pod became ready, the update would go on to the real voters.
+        Optional<String> mismatch = quorum.filter(running -> node.isBroker())
+                .flatMap(running -> voters.mismatch(
+                        running.voters().stream()
+                                .map(QuorumInfo.ReplicaState::replicaId)
+                                .toList(),
+                        System.getenv().getOrDefault("ACCEPTED_VOTERS", "")));
+        if (mismatch.isPresent()) {
+            return reportWait(mismatch.get());
+        }
+        if (quorum.filter(this::isSafe).isPresent()) {
             return asBroker(round, recent);
         }
         if (!voters.isNeeded(own, round) && !mustVote(voters.absent(own, round))) {
@@ -121,22 +132,26 @@ final class EmptyDisk {
     }
 
     /** Whether a majority without this voter has the leader's committed log. Only then can an empty voter do no harm. */
-    private boolean hasLeader(Peers.Round round) throws InterruptedException {
+    private boolean isSafe(QuorumInfo quorum) {
+        long complete = quorum.voters().stream()
+                .filter(voter -> voter.replicaId() != own.id() && voter.logEndOffset() >= quorum.highWatermark())
+                .count();
+        return quorum.highWatermark() > 0 && complete > quorum.voters().size() / 2;
+    }
+
+    /** The running quorum, as its leader describes it. Empty without a leader. */
+    private Optional<QuorumInfo> quorum(Peers.Round round) throws InterruptedException {
         List<String> running = running(round, node.isBroker() ? brokers.stream() : voters.others(own));
         // The request would wait for its timeout without a leader, and a leader needs the vote of another node.
         if (running.isEmpty()
                 || running(round, voters.others(own)).size()
                         < Math.min(2, voters.addresses().size() - 1)) {
-            return false;
+            return Optional.empty();
         }
         try (Replication kafka = new Replication(login.admin(node.isBroker(), running))) {
-            QuorumInfo quorum = kafka.quorum();
-            long complete = quorum.voters().stream()
-                    .filter(voter -> voter.replicaId() != own.id() && voter.logEndOffset() >= quorum.highWatermark())
-                    .count();
-            return quorum.highWatermark() > 0 && complete > quorum.voters().size() / 2;
+            return Optional.of(kafka.quorum());
         } catch (ExecutionException | KafkaException noLeader) {
-            return false;
+            return Optional.empty();
         }
     }
 

@@ -4,6 +4,8 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -51,6 +53,30 @@ record Voters(Map<Integer, String> addresses) {
                         || TURN.compare(round.waiting().get(address), own) < 0)
                 .count();
         return absent(own, round).isEmpty() && ahead <= addresses.size() / 2;
+    }
+
+    /**
+     * What an empty voter must wait for if the running quorum has other voters than its settings.
+     *
+     * @param accepted the ids that a person has accepted as the new voters, with any separator
+     */
+    Optional<String> mismatch(Collection<Integer> running, String accepted) {
+        String named = ids(addresses.keySet());
+        List<Integer> acceptedIds = Stream.of(accepted.split("[^0-9]+", -1))
+                .filter(id -> id.matches("[0-9]{1,9}"))
+                .map(Integer::valueOf)
+                .toList();
+        if (named.equals(ids(running)) || named.equals(ids(acceptedIds))) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                "corrected settings. They name the controllers " + named + ", but the cluster has the controllers "
+                        + ids(running) + ". To add brokers, set voters to " + running.size()
+                        + " in the chart's values or the description. Until then, do not restart the other pods.");
+    }
+
+    private static String ids(Collection<Integer> ids) {
+        return ids.stream().sorted().map(Object::toString).collect(Collectors.joining(","));
     }
 
     Stream<String> others(Greeting own) {

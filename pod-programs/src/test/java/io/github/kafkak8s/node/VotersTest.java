@@ -15,6 +15,21 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class VotersTest {
+    @Test
+    void aNewVoterWaitsIfTheRunningQuorumLacksIt() {
+        assertThat(voters(5).mismatch(List.of(2, 0, 1), ""))
+                .hasValue("corrected settings. They name the controllers 0,1,2,3,4, but the cluster has the controllers"
+                        + " 0,1,2. To add brokers, set voters to 3 in the chart's values or the description."
+                        + " Until then, do not restart the other pods.");
+        assertThat(voters(3).mismatch(List.of(2, 0, 1), "")).isEmpty();
+    }
+
+    @Test
+    void onlyTheNamedVotersCanBeAccepted() {
+        assertThat(voters(5).mismatch(List.of(0, 1, 2), " 4, 3,2,1,0")).isEmpty();
+        assertThat(voters(5).mismatch(List.of(0, 1, 2), "0,1,2")).isPresent();
+    }
+
     /** Voters decide, come up, crash and freeze in any order. A voter that has decided is absent until its Kafka answers. */
     @ParameterizedTest
     @ValueSource(ints = {3, 5, 7})

@@ -64,7 +64,7 @@ final class ClaimObjects {
 
     /** Whether no other pod has a copy of what this one has: of the records, or of the metadata. */
     static boolean isAlone(RunningCluster before, RunningCluster after, RunningSet set) {
-        return before.common(after).entrySet().stream()
+        return set.voters() == 1 || before.common(after).entrySet().stream()
                         .filter(sets -> (set.isBroker() && !set.isController())
                                 ? sets.getKey().isBroker()
                                 : sets.getKey().name().equals(set.name()))

@@ -85,7 +85,7 @@ public final class Restarts {
         if (set.isBroker() && before.brokerPods() == 1) {
             return " The cluster is unavailable meanwhile, because it has only one broker.";
         }
-        if (set.pods() == 1 && (set.isController() || !set.isBroker())) {
+        if (set.isBroker() ? set.voters() == 1 : set.pods() == 1) {
             return " The cluster is partly unavailable meanwhile, because it has only one "
                     + (set.label("component").equals("zookeeper") ? "ZooKeeper server" : "controller")
                     + ". Kafka cannot elect leaders or create topics during the restart.";

@@ -34,7 +34,7 @@ public final class QuorumChange {
                 && old.get().owner().equals(now.get().owner())
                 && !old.get().members().equals(now.get().members())
                 && !DynamicQuorum.canChange(old.get(), now.get())) {
-            findings.refuse(voters(old.get(), now.get()));
+            findings.refuse(voters(old.get(), now.get(), after));
         }
         if (old.get().isSame(now.get())) {
             DynamicQuorum.check(before, after, old.get(), now.get(), findings);
@@ -48,7 +48,7 @@ public final class QuorumChange {
             if (was.settings().containsKey("zookeeper.connect") && was.isController() && !isSame) {
                 findings.refuse(voters(
                         Quorum.of(List.of(was)).orElseThrow(),
-                        Quorum.of(List.of(is)).orElseThrow()));
+                        Quorum.of(List.of(is)).orElseThrow(), after));
             }
         });
     }
@@ -58,7 +58,7 @@ public final class QuorumChange {
                 + " brokers would start without their data, or not at all.";
         String instead;
         if (old.kind() == Quorum.Kind.COMBINED) {
-            instead = "Keep KRaft.combined(); to add brokers, use brokerPool(…). To switch, " + NEW_CLUSTER;
+            instead = "Keep KRaft.combined(); to add brokers, use voters(" + old.members().size() + "). To switch, " + NEW_CLUSTER;
         } else if (old.kind() == Quorum.Kind.EXTERNAL
                 && old.kind() == now.kind()
                 && chroots(old).equals(chroots(now))) {
@@ -79,7 +79,7 @@ public final class QuorumChange {
                 .collect(Collectors.toSet());
     }
 
-    private static Refusal voters(Quorum old, Quorum now) {
+    private static Refusal voters(Quorum old, Quorum now, RunningCluster after) {
         boolean combined = old.kind() == Quorum.Kind.COMBINED;
         String path = combined ? "brokers" : "coordination";
         int size = old.members().size();
@@ -108,15 +108,18 @@ public final class QuorumChange {
                     majorities,
                     "Keep the ids.");
         }
+        boolean hasPods = after.sets().values().stream().anyMatch(set -> set.isController() && set.pods() >= size);
         return new Refusal(
                 Harm.VOTERS,
                 old.owner(),
-                path + (combined ? ".count" : ".size"),
+                combined && hasPods ? "coordination.voters" : path + (combined ? ".count" : ".size"),
                 Integer.toString(size),
                 Integer.toString(now.members().size()),
                 majorities,
                 switch (old.kind()) {
-                    case COMBINED -> "Keep Brokers.of(" + size + "). To add brokers, use brokerPool(…).";
+                    case COMBINED -> hasPods
+                            ? "Use coordination(KRaft.combined().voters(" + size + ")), so that the other pods are plain brokers."
+                            : "Keep at least Brokers.of(" + size + ").";
                     case DEDICATED -> "Keep KRaft.dedicated(" + size + ")" + otherNumber(old, now);
                     default -> "Keep ZooKeeper.ensemble(" + size + ").";
                 });

@@ -141,9 +141,14 @@ public record RunningSet(Part object, SortedMap<String, String> files, SortedMap
         return settings.getOrDefault(key, "");
     }
 
-    /** Whether its pods vote on Kafka's metadata. */
+    /** Whether some of its pods vote on Kafka's metadata. */
     public boolean isController() {
         return setting("process.roles").contains("controller");
+    }
+
+    /** How many of its pods vote, counted from the first pod. */
+    public int voters() {
+        return isController() ? setting("controller.quorum.voters").split(",", -1).length : 0;
     }
 
     /** What updates compare, by the keys of {@link Fact}. */

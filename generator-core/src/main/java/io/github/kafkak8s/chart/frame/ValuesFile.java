@@ -76,12 +76,12 @@ final class ValuesFile {
             }
         }
         // Fewer brokers alone make no pod smaller.
-        return Set.of("replicaCount").containsAll(small.keySet()) ? List.of() : lines(small);
+        return Set.of("replicaCount", "voters").containsAll(small.keySet()) ? List.of() : lines(small);
     }
 
     private static Object small(ChartValue value) {
         return switch (value.key()) {
-            case "replicaCount" -> Math.min(3L, (Long) value.lens().standard());
+            case "replicaCount", "voters" -> Math.max((Long) value.schema().get("minimum"), Math.min(3L, (Long) value.lens().standard()));
             case "cpu" -> value.path().endsWith("limits.cpu") ? "" : smaller(value, Cpu::of, SmallProfile.CPU);
             case "memory" -> value.inFrame() ? null : smaller(value, Size::of, SmallProfile.MEMORY);
             case "heap", "attributesClassName", "className", "priorityClassName" -> "";

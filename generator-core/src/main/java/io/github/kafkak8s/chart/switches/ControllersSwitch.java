@@ -58,16 +58,15 @@ final class ControllersSwitch implements Switch {
 
     @Override
     public void rows(Rows ordinary, KafkaCluster fully) {
-        ordinary.explain("replicaCount", "Without controller.enabled, use 1, 3 or 5, and never change the number.");
-        ordinary.require("leavingBrokers", ENABLED);
+        ordinary.explain("replicaCount", "Without controller.enabled, also set voters when you add brokers.");
         ordinary.remove("controller");
         // The values for all pods come later, so that their setters find the controllers.
         Rows all = ordinary.before("serviceAccount");
         KRaft.Dedicated controllers = (KRaft.Dedicated) fully.coordination();
         all.at(ENABLED, "dedicated controllers")
                 .doc(
-                        "Whether to run the KRaft controllers in their own pods. Use this for production. If false, the brokers are also the"
-                                + " controllers, and you can never add or remove brokers. You cannot change this value after the installation.")
+                        "Whether to run the KRaft controllers in their own pods. Use this for production. If false, the first brokers are also the"
+                                + " controllers, see voters. You cannot change this value after the installation.")
                 .offered(before -> withControllers(before, controllers));
         Rows rows = all.needing(ENABLED);
         rows.at("controller.replicaCount", "number of controllers")

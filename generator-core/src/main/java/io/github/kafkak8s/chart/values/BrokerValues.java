@@ -1,5 +1,6 @@
 package io.github.kafkak8s.chart.values;
 
+import io.github.kafkak8s.model.KRaft;
 import io.github.kafkak8s.chart.values.schema.Schemas;
 import io.github.kafkak8s.check.Grammar;
 import io.github.kafkak8s.check.SecretPatterns;
@@ -44,11 +45,11 @@ final class BrokerValues {
     }
 
     /**
-     * How many there are; structural where that is the size of the quorum, with combined KRaft roles, or where each pod has an id, an
+     * How many there are; structural where the size of the quorum follows from it, or where each pod has an id, an
      * address, claims or volumes of its own.
      */
     void count() {
-        if (layout.isCombined()
+        if ((layout.isCombined() && layout.describedVoters().isEmpty())
                 || !layout.brokers().nodeIds().isInRow()
                 || layout.clientListeners().stream().anyMatch(Outside::isForEachBroker)
                 || DataVolume.of(layout.brokers()).stream().anyMatch(DataVolume::isForEachPod)) {
@@ -56,13 +57,14 @@ final class BrokerValues {
         }
         int ofPools = layout.brokerCount() - cluster.brokers().count();
         long most = Math.min(NodeIds.room(cluster), MOST - ofPools);
+        long least = layout.describedVoters().orElse(1);
         rows.at("replicaCount", "number of brokers")
                 .doc(
                         "Number of brokers" + (ofPools == 0 ? "" : ", not counting broker pools")
                                 + ". To move existing partitions to new brokers, set rebalancing. Before you remove"
                                 + " brokers, set leavingBrokers. The default replication factor depends on the number of brokers.")
-                .schema(Schemas.integer(1, most))
-                .probes(7L, 1L, 2L, 3L)
+                .schema(Schemas.integer(least, most))
+                .probes(least + 6, least, least + 1, least + 2)
                 .integer(cluster.brokers().count(), brokers(Brokers::count));
         rows.at("leavingBrokers", "brokers that leave")
                 .doc("Number of brokers to remove, counted from the last one. Set it together with rebalancing, and a"
@@ -71,6 +73,27 @@ final class BrokerValues {
                 .schema(Schemas.integer(0, most))
                 .probes(0L, 1L, 2L)
                 .integer(cluster.brokers().leaving(), brokers(Brokers::leaving));
+    }
+
+    /** The number of controllers in combined mode, if a switch makes the quorum depend on values. */
+    void voters(KafkaCluster described) {
+        Layout unswitched = Layout.of(described);
+        if (!unswitched.isCombined() || layout.isCombined() || !rows.has("replicaCount")) {
+            return;
+        }
+        rows.after("replicaCount")
+                .at("voters", "brokers that are controllers")
+                .doc("Number of brokers that are also KRaft controllers: 1, 3 or 5. The other pods are plain brokers, which"
+                        + " you can add and remove. 0 means all brokers, or three if replicaCount is 4. The number of controllers"
+                        + " can never change, so to grow a release that was installed with three brokers, set voters to 3."
+                        + " Not for use with controller.enabled.")
+                .schema(Schemas.integer(0, 9))
+                .probes(5L, 0L, 1L, 3L)
+                .integer(
+                        unswitched.describedVoters().orElse(0),
+                        (before, voters) -> before.coordination() instanceof KRaft.Combined
+                                ? before.coordination(voters == 0 ? KRaft.combined() : KRaft.combined().voters(voters))
+                                : before);
     }
 
     void shutdown() {

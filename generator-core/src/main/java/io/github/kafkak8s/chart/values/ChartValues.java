@@ -36,6 +36,7 @@ public final class ChartValues {
         AllPods allPods = new AllPods(rows, cluster);
         all.fullname();
         brokers.count();
+        brokers.voters(described);
         all.rebalancing();
         ImageValues.addTo(rows, cluster, "image");
         all.finalizedVersion();

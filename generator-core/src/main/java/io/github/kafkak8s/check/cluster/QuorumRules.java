@@ -18,10 +18,32 @@ public final class QuorumRules {
                 here.addIf(size < 1, size + " is less than 1. Use 3 or 5.");
                 majority(here, podSet.isKafka() ? "a quorum" : "an ensemble", size, "");
             } else if (podSet.isQuorum()) {
-                majority(problems.at("brokers.count"), "a quorum", size, ", or in a new cluster KRaft.dedicated(3)");
+                combined(problems, podSet);
             }
         }
         brokers(problems, layout.cluster().brokers().count(), layout.brokerCount());
+    }
+
+    private static void combined(Problems problems, PodSet brokers) {
+        int voters = brokers.voters();
+        if (brokers.layout().describedVoters().isEmpty()) {
+            majority(
+                    problems.at("brokers.count"),
+                    "a quorum",
+                    voters,
+                    ", or set the number of controllers with KRaft.combined().voters(…)");
+            return;
+        }
+        Problems here = problems.at("coordination.voters");
+        int count = brokers.group().count();
+        if (voters < 1) {
+            here.add(voters + " is less than 1. Use 3 or 5.");
+        } else if (voters > count && count >= 1) {
+            here.add(voters + " is more than brokers.count, which is " + count
+                    + ". Each controller runs in a broker's pod. Add brokers, or in a new cluster use fewer voters.");
+        } else {
+            majority(here, "a quorum", voters, "");
+        }
     }
 
     private static void majority(Problems problems, String noun, int size, String alternative) {

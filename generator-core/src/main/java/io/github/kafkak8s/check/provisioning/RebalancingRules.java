@@ -41,9 +41,13 @@ public final class RebalancingRules {
     private static boolean group(Layout layout, Problems problems, PodSet podSet, Brokers brokers) {
         Problems here = problems.at(podSet.path() + ".leaving");
         int most = brokers.count() - (podSet.pool().isPresent() ? 0 : 1);
-        if (podSet.isQuorum()) {
+        int plain = Math.max(0, brokers.count() - podSet.voters());
+        if (podSet.isQuorum() && brokers.leaving() > plain) {
             here.add(
-                    "these brokers are also controllers (combined mode), so their number is fixed. Remove leaving(…).");
+                    plain == 0
+                            ? "these brokers are also controllers (combined mode), so none can leave. Remove leaving(…)."
+                            : brokers.leaving() + " includes a broker that is also a controller (combined mode), and"
+                                    + " controllers cannot leave. Use at most " + plain + ".");
             return false;
         }
         if (brokers.leaving() < 0 || brokers.leaving() > most) {

@@ -71,7 +71,7 @@ public final class EmptyDirRules {
             copies(podSet.layout(), problems, pods);
         }
         if (quorum) {
-            majority(problems, podSet.group().count(), pods);
+            majority(problems, podSet.voters(), pods);
         }
         problems.addIf(
                 !podSet.cluster().pods().disruptionBudgets() && podSet.group().count() > 1,

@@ -50,7 +50,7 @@ public final class Catalogue {
     private static final String POOL = "Move to a new pool.";
     private static final String REBALANCE = "Add [`rebalancing(…)`](scaling.md) to move replicas to the new brokers.";
     private static final String DISKS = "To *move to a new pool*, add a `brokerPool(…)` and empty the old"
-            + " brokers with [`leaving(…)`](scaling.md). You can never remove the first old broker. In combined mode, you cannot remove any old broker."
+            + " brokers with [`leaving(…)`](scaling.md). You can never remove the first old broker. In combined mode, you cannot remove brokers that are also controllers."
             + " Keep such brokers running, and empty them with `kafka-reassign-partitions.sh`. The refusal `claim-size` covers both size and StorageClass.";
 
     private Catalogue() {}
@@ -127,9 +127,15 @@ public final class Catalogue {
                         .advice("First empty two brokers with [`leaving(2)`](scaling.md)."),
                 Change.of("1 → 3 brokers in combined mode", SMALL, COMBINED)
                         .fate(Fate.LOST)
-                        .advice("Add a `brokerPool(…)` instead."),
+                        .advice("Set [`voters(1)`](scaling.md#combined-mode)."),
+                brokers("3 → 4 brokers in combined mode", COMBINED, b -> b.count(4)).advice(REBALANCE),
                 brokers("3 → 5 brokers in combined mode", COMBINED, b -> b.count(5))
-                        .advice("Add a `brokerPool(…)` instead."),
+                        .advice("Set [`voters(3)`](scaling.md#combined-mode)."),
+                Change.of(
+                                "3 → 5 brokers in combined mode, with `voters(3)`",
+                                COMBINED,
+                                COMBINED.coordination(KRaft.combined().voters(3)).brokers(COMBINED.brokers().count(5)))
+                        .advice(REBALANCE),
                 Change.of("3 → 1 brokers in combined mode", COMBINED, SMALL)
                         .fate(Fate.LOST)
                         .advice("Keep three."),

@@ -84,9 +84,19 @@ class CoordinationRulesTest {
                         "coordination.size: 2 is even; a quorum of 2 survives no more failures than one of 1. Use 1 or 3."),
                 arguments(zooKeeper(ZooKeeper.ensemble(0)), "coordination.size: 0 is less than 1. Use 3 or 5."),
                 arguments(
-                        brokers(b -> b.count(4)),
-                        "brokers.count: 4 is even; a quorum of 4 survives no more failures than one of 3. Use 3 or 5, or"
-                                + " in a new cluster KRaft.dedicated(3)."),
+                        brokers(b -> b.count(6)),
+                        "brokers.count: 6 is even; a quorum of 6 survives no more failures than one of 5. Use 5 or 7, or"
+                                + " set the number of controllers with KRaft.combined().voters(…)."),
+                arguments(
+                        kraft().coordination(KRaft.combined().voters(2)),
+                        "coordination.voters: 2 is even; a quorum of 2 survives no more failures than one of 1. Use 1 or 3."),
+                arguments(
+                        kraft().coordination(KRaft.combined().voters(0)),
+                        "coordination.voters: 0 is less than 1. Use 3 or 5."),
+                arguments(
+                        kraft().coordination(KRaft.combined().voters(5)),
+                        "coordination.voters: 5 is more than brokers.count, which is 3. Each controller runs in a"
+                                + " broker's pod. Add brokers, or in a new cluster use fewer voters."),
                 arguments(
                         brokers(b -> b.count(0)),
                         "brokers.count: 0 is less than 1. Use at least 1, or at least 3 in production."),
@@ -101,7 +111,7 @@ class CoordinationRulesTest {
                                         .acceptOpen()),
                         """
                         brokers.firstNodeId: the IDs 0 to 2147483646 exceed the maximum of 1000000. Use e.g. 0.
-                        brokers.count: 2147483647 is more than 9, and each write must wait for a majority. Use 3 or 5, or in a new cluster KRaft.dedicated(3).
+                        brokers.count: 2147483647 is more than 9, and each write must wait for a majority. Use 3 or 5, or set the number of controllers with KRaft.combined().voters(…).
                         brokers.count: 2147483647 is more than 1000. Use several clusters."""));
     }
 }

@@ -22,6 +22,9 @@ class RebalancingRulesTest {
 
     @Test
     void brokersThatMayLeave() {
+        assertThat(problems(BALANCED.coordination(KRaft.combined().voters(3))
+                        .brokers(Brokers.of(5).leaving(2))))
+                .isEmpty();
         assertThat(problems(BALANCED.brokers(Brokers.of(5).leaving(2)))).isEmpty();
         assertThat(problems(BALANCED.brokerPool(
                         "bulk", Brokers.of(2).firstNodeId(100).leaving(2))))
@@ -41,8 +44,11 @@ class RebalancingRulesTest {
         assertThat(problems(BALANCED.coordination(KRaft.combined())
                         .brokers(Brokers.of(5).leaving(2))))
                 .containsExactly(
-                        "brokers.leaving: these brokers are also controllers (combined mode), so their number is"
-                                + " fixed. Remove leaving(…).");
+                        "brokers.leaving: these brokers are also controllers (combined mode), so none can leave. Remove leaving(…).");
+        assertThat(problems(BALANCED.coordination(KRaft.combined().voters(5))
+                        .brokers(Brokers.of(6).leaving(2))))
+                .containsExactly("brokers.leaving: 2 includes a broker that is also a controller (combined mode), and"
+                        + " controllers cannot leave. Use at most 1.");
     }
 
     @Test

@@ -1,10 +1,11 @@
 [# The parts of the chart that belong to ControllersSwitch. The README.md of this module explains the parts. #]
 [# part: readme-row #]
 | a single broker | `replicaCount: 1` | refused |
-| dedicated controllers, so that you can add and remove brokers | `controller.enabled: true` | refused |
+| more brokers than controllers | `replicaCount: 5` and `voters: 3` | [allowed](#add-and-remove-brokers) |
+| dedicated controllers | `controller.enabled: true` | refused |
 [# part: production #]
 
-# With dedicated controllers, you can add and remove brokers later. You cannot turn them on after the installation.
+# Dedicated controllers keep working while brokers are overloaded or restart. You cannot turn them on after the installation.
 controller:
   enabled: true
   resources:
@@ -18,7 +19,8 @@ controller:
 [# part: helpers #]
 {{- /* How many pods are KRaft controllers. */}}
 {{- define "[= prefix =].quorumSize" -}}
-{{- ternary .Values.controller.replicaCount .Values.replicaCount .Values.controller.enabled | int }}
+{{- $count := int .Values.replicaCount }}
+{{- ternary .Values.controller.replicaCount (int .Values.voters | default (ternary 3 $count (eq $count 4))) .Values.controller.enabled | int }}
 {{- end }}
 
 {{- /* How many other controllers must run while one stops; 0 if the quorum cannot survive that anyway. */}}
@@ -52,12 +54,22 @@ controller:
 
 [# part: problems #]
 {{- $size := include "[= prefix =].quorumSize" . | int }}
-{{- if not (has $size (list 1 3 5 7 9)) }}
-{{- if .Values.controller.enabled }}
-controller.replicaCount: {{ $size }} is even, so the quorum survives no more failures than one of {{ sub $size 1 }}. Use 1, 3 or 5
+{{- $plain := sub .Values.replicaCount $size }}
+{{- if and (not .Values.controller.enabled) (lt $plain 0) }}
+voters: {{ $size }} is more than replicaCount, which is {{ int .Values.replicaCount }}. Each controller runs in a broker's pod. Raise replicaCount, or in a new release use fewer voters
+{{- else if not (has $size (list 1 3 5 7 9)) }}
+{{- if or .Values.controller.enabled .Values.voters }}
+{{ ternary "controller.replicaCount" "voters" .Values.controller.enabled }}: {{ $size }} is even, so the quorum survives no more failures than one of {{ sub $size 1 }}. Use 1, 3 or 5
 {{- else }}
-replicaCount: {{ $size }} is not a useful size for a quorum, and the brokers are also the KRaft controllers. Use 1, 3 or 5. For any other number, install a new release with controller.enabled=true
+replicaCount: {{ $size }} is not a useful size for a quorum, and all brokers would be KRaft controllers. Set voters to 1, 3 or 5. A running release must keep its number of controllers
 {{- end }}
+{{- end }}
+{{- if not .Values.controller.enabled }}
+{{- if gt (int .Values.leavingBrokers) (max $plain 0) }}
+leavingBrokers: cannot remove brokers that are also the controllers. Set it to {{ if gt $plain 0 }}at most {{ end }}{{ max $plain 0 }}
+{{- end }}
+{{- else if not (has (int .Values.voters) (list 0 [= defaultVoters =])) }}
+voters: has no effect with controller.enabled. Remove it, and use controller.replicaCount
 {{- end }}
 {{- if and .Values.controller.enabled (gt (print $name "-controller" | len) [= longestStatefulSet =]) }}
 controller.enabled: the StatefulSet name {{ $name }}-controller has more than [= longestStatefulSet =] characters, so its pods could not start. Use a shorter release name, or set fullnameOverride
@@ -80,12 +92,16 @@ their topics. Argument: the root.
 {{- end }}
 {{- end }}
 {{- $wasDedicated := gt (int $counts.controller) 0 }}
-{{- $voters := $counts.controller | default $counts.broker | int }}
-{{- $isSame := and (eq $wasDedicated .Values.controller.enabled) (eq $voters (include "[= prefix =].quorumSize" . | int)) }}
+{{- $pods := $counts.controller | default $counts.broker | int }}
+{{- $size := include "[= prefix =].quorumSize" . | int }}
+{{- /* Claims do not show which brokers voted, so the value decides. The pods compare it with their disks. */}}
+{{- $hasPlain := and (not $wasDedicated) (lt $size $pods) (or .Values.voters (and (eq $pods 4) (eq $size 3))) }}
+{{- $isSame := and (eq $wasDedicated .Values.controller.enabled) (or (eq $pods $size) $hasPlain) }}
 {{- $token := print "coordination:" .Release.Name }}
 {{- if and $counts.broker (not $isSame) (not (has $token (.Values.acceptedChanges | default list))) }}
 {{- printf "%s: the volume claims of an earlier release belong to other controllers, so the brokers could discard their topics. " .Release.Name }}
-{{- printf "To keep the data, set %scontroller.enabled to %t and %s%sreplicaCount to %d. " $values $wasDedicated $values (ternary "controller." "" $wasDedicated) $voters }}
+{{- printf "To keep the data, set %scontroller.enabled to %t and %s%sreplicaCount to %d. " $values $wasDedicated $values (ternary "controller." "" $wasDedicated) $pods }}
+{{- if and (not $wasDedicated) (gt $pods 1) }}{{ printf "If only some of these brokers were controllers, also set %svoters to their number. " $values }}{{ end }}
 {{- printf "To start empty, use another release name, or first delete those claims. To install anyway, add %s to %sacceptedChanges" $token $values }}
 {{- end }}
 {{- end }}

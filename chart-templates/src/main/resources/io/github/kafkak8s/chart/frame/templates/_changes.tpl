@@ -47,7 +47,7 @@ after by name, each with the files of its pods, their static volumes, NetworkPol
 {{- $harms = append $harms (list "coordination" $release.Name (printf "ZooKeeper would change from %s to %s. Unless both addresses lead to the same ensemble, Kafka would no longer find your topics" (keys $quorum.members | sortAlpha | join ",") (keys $next.members | sortAlpha | join ","))) }}
 [% endif %]
 {{- else if and $quorum.set (eq $quorum.set $next.set) (ne (toJson $quorum.members) (toJson $next.members)) }}
-{{- $harms = append $harms (include "[= prefix =].voters" (list $quorum $values $next) | fromJsonArray) }}
+{{- $harms = append $harms (include "[= prefix =].voters" (list $quorum $.root (get $.after $next.set) $next) | fromJsonArray) }}
 {{- end }}
 {{- range $name, $running := .before }}
 {{- $rendered := get $.after $name }}
@@ -76,7 +76,7 @@ after by name, each with the files of its pods, their static volumes, NetworkPol
 {{- if and $old.early (ne $old.voters $new.voters) }}
 {{- $voters := include "[= prefix =].quorum" (dict $name $running) | fromJson }}
 {{- $others := include "[= prefix =].quorum" (dict $name $rendered) | fromJson }}
-{{- $harms = append $harms (include "[= prefix =].voters" (list $voters $values $others) | fromJsonArray) }}
+{{- $harms = append $harms (include "[= prefix =].voters" (list $voters $.root $rendered $others) | fromJsonArray) }}
 {{- end }}
 {{- $harms = include "[= prefix =].clients" (dict "before" $running "after" $rendered "name" $name "namespace" $release.Namespace "values" $values "root" $.root) | fromJsonArray | concat $harms }}
 {{- $lacks := list }}
@@ -114,9 +114,11 @@ after by name, each with the files of its pods, their static volumes, NetworkPol
 {{- $instead = printf "Keep at least %d brokers, because the replication factor is %d. To use fewer brokers, first reduce the replication factor of all topics with kafka-reassign-partitions.sh" $factor $factor }}
 {{- end }}
 {{- end }}
-[% if helm.isValue("controller.enabled") %]
-{{- if or $old.controller $new.controller }}
+[% if helm.isValue("controller.enabled") or layout.isCombined() %]
+{{- if ne $old.controller $new.controller }}
 {{- $instead = printf "Keep %sreplicaCount at %d" $values (int $old.replicas) }}
+{{- else if and $old.controller (lt (int $new.replicas) (len $quorum.members)) }}
+{{- $instead = printf "Keep %sreplicaCount at %d or more" $values (len $quorum.members) }}
 {{- end }}
 [% endif %]
 {{- $stayed := dig "ids" list ($.emptied | default dict) | len | sub $old.replicas }}
@@ -340,7 +342,7 @@ files of its pods.
 {{- end }}
 {{- end }}
 
-{{- /* The harm of other members of a quorum, as a JSON array. Argument: the quorum before; what comes before the names of values; the quorum after. */}}
+{{- /* The harm of other members of a quorum, as a JSON array. Argument: the quorum before; the root; its StatefulSet afterwards; the quorum after. */}}
 {{- define "[= prefix =].voters" -}}
 {{- $old := first . }}
 {{- $new := last . }}
@@ -348,14 +350,18 @@ files of its pods.
 {{- $to := keys $new.members | sortAlpha }}
 {{- $instead := "" }}
 [% if helm.isValue("controller.enabled") %]
+{{- $values := include "[= prefix =].valuesPath" (index . 1) }}
 {{- $domain := regexFind "[.]svc[.].*" (get $old.members (first $from)) }}
 {{- if ne (len $from) (len $to) }}
-{{- $instead = printf ". Keep %scontroller.replicaCount at %d. To change it, install a second release and copy the topics" (index . 1) (len $from) }}
+{{- $instead = printf ". Keep %scontroller.replicaCount at %d. To change it, install a second release and copy the topics" $values (len $from) }}
 {{- if eq $old.kind "combined mode" }}
-{{- $instead = printf ". Keep %sreplicaCount at %d. Only a release that was installed with %scontroller.enabled=true can change its number of brokers" (index . 1) (len $from) (index . 1) }}
+{{- $instead = include "[= prefix =].setValue" (list (index . 1) "voters" (len $from | toString)) | print ". To keep the controllers, and run the other pods as plain brokers, " }}
+{{- if lt (int (index . 2).set.spec.replicas) (len $from) }}
+{{- $instead = printf ". Keep %sreplicaCount at %d or more, because you cannot remove brokers that are also controllers" $values (len $from) }}
+{{- end }}
 {{- end }}
 {{- else if not (hasSuffix $domain (get $new.members (first $to))) }}
-{{- $instead = printf ". Keep %sclusterDomain at %s" (index . 1) (trimPrefix ".svc." $domain) }}
+{{- $instead = printf ". Keep %sclusterDomain at %s" $values (trimPrefix ".svc." $domain) }}
 {{- end }}
 [% endif %]
 {{- if eq (toJson $from) (toJson $to) }}

@@ -41,8 +41,6 @@
 [% if helm.isSwitch("controller.enabled") %]
 {{- if hasPrefix "controller." $path }}
 {{ $path }}: has no effect, because there are no dedicated controllers. For the pods that store records, use {{ trimPrefix "controller." $path }} instead. For dedicated controllers, which store only metadata, set controller.enabled to true
-{{- else if eq $path "leavingBrokers" }}
-leavingBrokers: cannot remove brokers that are also the controllers. Set it to 0
 {{- else }}
 [% endif %]
 {{ $path }}: has no effect without {{ $switch }}. Set {{ $switch }}{{ if hasSuffix ".enabled" $switch }} to true{{ end }}, or remove this value

@@ -263,6 +263,10 @@ rebalancing: is empty, so no Job moves the replicas off the brokers that you wan
 [% if countIsValue %]
 {{- if ge (int64 $root.Values.leavingBrokers) (int64 $root.Values.replicaCount) }}
 leavingBrokers: {{ int64 $root.Values.leavingBrokers }} must be less than replicaCount, which is {{ int64 $root.Values.replicaCount }}
+[% if layout.isCombined() %]
+{{- else if lt (sub $root.Values.replicaCount $root.Values.leavingBrokers) [= layout.brokers().voters() =] }}
+leavingBrokers: cannot remove brokers that are also the controllers. Set it to at most {{ sub $root.Values.replicaCount [= layout.brokers().voters() =] }}
+[% endif %]
 {{- end }}
 [% endif %]
 {{- $needing := list }}
