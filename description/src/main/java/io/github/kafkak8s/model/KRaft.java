@@ -1,12 +1,12 @@
 package io.github.kafkak8s.model;
 
-import java.util.Optional;
 import io.github.kafkak8s.model.pod.Resources;
 import io.github.kafkak8s.model.storage.Storage;
 import io.github.kafkak8s.model.unit.Cpu;
 import io.github.kafkak8s.model.unit.Size;
 import io.github.kafkak8s.records.Copy;
 import java.time.Duration;
+import java.util.Optional;
 
 /**
  * With KRaft, Kafka's own controllers store the cluster's metadata. Pass the result of {@code KRaft.dedicated} or

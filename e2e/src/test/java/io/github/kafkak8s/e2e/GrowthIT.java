@@ -82,8 +82,8 @@ class GrowthIT {
     void aNewVoterWaits(Records records) {
         Map<String, String> before = cluster.uids();
         try (Load load = Load.start(client, topic, 2)) {
-            helm.upgrade(ReadyChart.values(
-                    Map.of("replicaCount", 5, "acceptedChanges", List.of("voters:kafka-broker:5"))));
+            helm.upgrade(
+                    ReadyChart.values(Map.of("replicaCount", 5, "acceptedChanges", List.of("voters:kafka-broker:5"))));
             Waits.await("the reason in the pod's events", Duration.ofMinutes(5))
                     .untilAsserted(() -> assertThat(cluster.warnings("kafka-broker-4"))
                             .anyMatch(warning -> warning.contains("set voters to 3")));
@@ -97,8 +97,12 @@ class GrowthIT {
     @Order(5)
     @DisplayName("5 brokers with 3 voters, and rebalancing")
     void fiveBrokers(Records records) {
+        Map<String, Object> repaired = brokers(5, 0);
+        assertThatThrownBy(() -> helm.upgrade(repaired)).hasMessageContaining("this change is the repair");
+        repaired.put("acceptedChanges", List.of("voters:kafka-broker:3"));
+
         underLoad(records, 3, () -> {
-            helm.upgrade(brokers(5, 0));
+            helm.upgrade(repaired);
             cluster.awaitReady();
             assertThat(job.log()).contains("done: replicas are as described");
         });

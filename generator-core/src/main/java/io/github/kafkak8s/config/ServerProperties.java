@@ -212,7 +212,8 @@ public final class ServerProperties {
         PodSet controllers = layout.controllers().orElseGet(layout::brokers);
         int port = layout.control().get(0).port().number();
         return IntStream.range(0, controllers.voters())
-                .mapToObj(ordinal -> controllers.nodeIds().of(ordinal) + "@" + controllers.pod(ordinal) + controllers.domain() + ":" + port)
+                .mapToObj(ordinal -> controllers.nodeIds().of(ordinal) + "@" + controllers.pod(ordinal)
+                        + controllers.domain() + ":" + port)
                 .collect(Collectors.joining(","));
     }
 

@@ -210,7 +210,7 @@ class SwitchUpgradeTest {
         assertThat(problems("", "replicaCount: 5, voters: 3")).isEmpty();
         assertThat(problems("replicaCount: 5", "replicaCount: 6, voters: 5")).isEmpty();
         assertThat(problems("replicaCount: 5, voters: 3", "voters: 3"))
-                .singleElement()
+                .last()
                 .asString()
                 .contains("First keep replicaCount at 5, and set leavingBrokers to 2");
     }

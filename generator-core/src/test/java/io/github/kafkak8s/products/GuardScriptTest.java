@@ -128,7 +128,8 @@ class GuardScriptTest {
         use();
 
         assertThat(start(five).output()).contains("To add brokers, set voters to 3 in");
-        assertThat(start(five.coordination(KRaft.combined().voters(3))).exitCode()).isZero();
+        assertThat(start(five.coordination(KRaft.combined().voters(3))).exitCode())
+                .isZero();
     }
 
     @ParameterizedTest

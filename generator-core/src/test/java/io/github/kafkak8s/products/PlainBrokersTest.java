@@ -35,7 +35,8 @@ class PlainBrokersTest {
     }
 
     private static KafkaCluster grown(KafkaCluster cluster) {
-        return cluster.coordination(KRaft.combined().voters(3)).brokers(cluster.brokers().count(12));
+        return cluster.coordination(KRaft.combined().voters(3))
+                .brokers(cluster.brokers().count(12));
     }
 
     @ParameterizedTest

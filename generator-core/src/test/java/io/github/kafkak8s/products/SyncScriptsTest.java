@@ -216,7 +216,9 @@ class SyncScriptsTest {
                 KafkaCluster.named("z").version(KafkaVersion.V3_9_1).coordination(ZooKeeper.ensemble(3));
             // The plain brokers answer too, but have no vote.
             case "grown-broker" ->
-                KafkaCluster.named("grown").coordination(KRaft.combined().voters(3)).brokers(Brokers.of(5));
+                KafkaCluster.named("grown")
+                        .coordination(KRaft.combined().voters(3))
+                        .brokers(Brokers.of(5));
             default -> KafkaCluster.named("both");
         };
         Files.createFile(root.resolve("run/in-sync"));

@@ -38,7 +38,7 @@ public record Refusal(
      * it, {@code fewer-brokers:orders-broker:3}, so that it does not cover the next step.
      */
     public String token() {
-        boolean isNumber = path.endsWith(".count") || path.endsWith(".size") || harm == Harm.FINALIZE;
+        boolean isNumber = path.matches(".*[.](count|size|voters)") || harm == Harm.FINALIZE;
         return (environment.isEmpty() ? "" : environment + "/") + harm + ":" + name + (isNumber ? ":" + after : "");
     }
 

@@ -64,14 +64,15 @@ final class ClaimObjects {
 
     /** Whether no other pod has a copy of what this one has: of the records, or of the metadata. */
     static boolean isAlone(RunningCluster before, RunningCluster after, RunningSet set) {
-        return set.voters() == 1 || before.common(after).entrySet().stream()
-                        .filter(sets -> (set.isBroker() && !set.isController())
-                                ? sets.getKey().isBroker()
-                                : sets.getKey().name().equals(set.name()))
-                        .mapToInt(sets ->
-                                Math.min(sets.getKey().pods(), sets.getValue().pods()))
-                        .sum()
-                == 1;
+        return set.voters() == 1
+                || before.common(after).entrySet().stream()
+                                .filter(sets -> (set.isBroker() && !set.isController())
+                                        ? sets.getKey().isBroker()
+                                        : sets.getKey().name().equals(set.name()))
+                                .mapToInt(sets -> Math.min(
+                                        sets.getKey().pods(), sets.getValue().pods()))
+                                .sum()
+                        == 1;
     }
 
     private static Refusal onlyCopy(RunningSet set, String claim, Set<String> changed) {

@@ -145,7 +145,8 @@ public final class BrokerChanges {
 
     private static String instead(RunningSet was, RunningSet is, RunningCluster after) {
         if (is.pods() < was.voters()) {
-            return "Keep at least Brokers.of(" + was.voters() + "), because you cannot remove brokers that are also controllers.";
+            return "Keep at least Brokers.of(" + was.voters()
+                    + "), because you cannot remove brokers that are also controllers.";
         }
         return after.brokerPods() < was.copies()
                 ? "Keep at least " + was.copies() + " brokers, because the default replication factor is "

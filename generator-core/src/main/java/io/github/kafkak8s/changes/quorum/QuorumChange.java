@@ -48,7 +48,8 @@ public final class QuorumChange {
             if (was.settings().containsKey("zookeeper.connect") && was.isController() && !isSame) {
                 findings.refuse(voters(
                         Quorum.of(List.of(was)).orElseThrow(),
-                        Quorum.of(List.of(is)).orElseThrow(), after));
+                        Quorum.of(List.of(is)).orElseThrow(),
+                        after));
             }
         });
     }
@@ -58,7 +59,8 @@ public final class QuorumChange {
                 + " brokers would start without their data, or not at all.";
         String instead;
         if (old.kind() == Quorum.Kind.COMBINED) {
-            instead = "Keep KRaft.combined(); to add brokers, use voters(" + old.members().size() + "). To switch, " + NEW_CLUSTER;
+            instead = "Keep KRaft.combined(); to add brokers, use voters("
+                    + old.members().size() + "). To switch, " + NEW_CLUSTER;
         } else if (old.kind() == Quorum.Kind.EXTERNAL
                 && old.kind() == now.kind()
                 && chroots(old).equals(chroots(now))) {
@@ -117,9 +119,11 @@ public final class QuorumChange {
                 Integer.toString(now.members().size()),
                 majorities,
                 switch (old.kind()) {
-                    case COMBINED -> hasPods
-                            ? "Use coordination(KRaft.combined().voters(" + size + ")), so that the other pods are plain brokers."
-                            : "Keep at least Brokers.of(" + size + ").";
+                    case COMBINED ->
+                        hasPods
+                                ? "Use coordination(KRaft.combined().voters(" + size
+                                        + ")), so that the other pods are plain brokers."
+                                : "Keep at least Brokers.of(" + size + ").";
                     case DEDICATED -> "Keep KRaft.dedicated(" + size + ")" + otherNumber(old, now);
                     default -> "Keep ZooKeeper.ensemble(" + size + ").";
                 });

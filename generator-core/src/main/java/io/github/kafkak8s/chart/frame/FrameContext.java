@@ -60,7 +60,13 @@ final class FrameContext {
         context.put("namespace", cluster.namespace().name());
         context.put("coordination", coordination());
         context.put("countIsValue", helm.isValue("replicaCount"));
-        context.put("defaultVoters", values.stream().filter(value -> value.path().equals("voters")).findFirst().map(value -> value.lens().standard()).orElse(0L));
+        context.put(
+                "defaultVoters",
+                values.stream()
+                        .filter(value -> value.path().equals("voters"))
+                        .findFirst()
+                        .map(value -> value.lens().standard())
+                        .orElse(0L));
         new FrameStorage(layout, values, helm).putTo(context);
         new FrameSettings(layout).putTo(context);
         context.put("guard", FrameUpgrades.of(layout, helm));

@@ -81,7 +81,9 @@ final class ValuesFile {
 
     private static Object small(ChartValue value) {
         return switch (value.key()) {
-            case "replicaCount", "voters" -> Math.max((Long) value.schema().get("minimum"), Math.min(3L, (Long) value.lens().standard()));
+            case "replicaCount", "voters" ->
+                Math.max((Long) value.schema().get("minimum"), Math.min(3L, (Long)
+                        value.lens().standard()));
             case "cpu" -> value.path().endsWith("limits.cpu") ? "" : smaller(value, Cpu::of, SmallProfile.CPU);
             case "memory" -> value.inFrame() ? null : smaller(value, Size::of, SmallProfile.MEMORY);
             case "heap", "attributesClassName", "className", "priorityClassName" -> "";

@@ -1,6 +1,5 @@
 package io.github.kafkak8s.chart.values;
 
-import io.github.kafkak8s.model.KRaft;
 import io.github.kafkak8s.chart.values.schema.Schemas;
 import io.github.kafkak8s.check.Grammar;
 import io.github.kafkak8s.check.SecretPatterns;
@@ -12,6 +11,7 @@ import io.github.kafkak8s.layout.NodeIds;
 import io.github.kafkak8s.layout.Outside;
 import io.github.kafkak8s.layout.StopDelay;
 import io.github.kafkak8s.model.Brokers;
+import io.github.kafkak8s.model.KRaft;
 import io.github.kafkak8s.model.KafkaCluster;
 import io.github.kafkak8s.model.PodSettings;
 import io.github.kafkak8s.model.placement.Placement;
@@ -83,16 +83,20 @@ final class BrokerValues {
         }
         rows.after("replicaCount")
                 .at("voters", "brokers that are controllers")
-                .doc("Number of brokers that are also KRaft controllers: 1, 3 or 5. The other pods are plain brokers, which"
-                        + " you can add and remove. 0 means all brokers, or three if replicaCount is 4. The number of controllers"
-                        + " can never change, so to grow a release that was installed with three brokers, set voters to 3."
-                        + " Not for use with controller.enabled.")
+                .doc(
+                        "Number of brokers that are also KRaft controllers: 1, 3 or 5. The other pods are plain brokers, which"
+                                + " you can add and remove. 0 means all brokers, or three if replicaCount is 4. The number of controllers"
+                                + " can never change, so to grow a release that was installed with three brokers, set voters to 3."
+                                + " Not for use with controller.enabled.")
                 .schema(Schemas.integer(0, 9))
                 .probes(5L, 0L, 1L, 3L)
                 .integer(
                         unswitched.describedVoters().orElse(0),
                         (before, voters) -> before.coordination() instanceof KRaft.Combined
-                                ? before.coordination(voters == 0 ? KRaft.combined() : KRaft.combined().voters(voters))
+                                ? before.coordination(
+                                        voters == 0
+                                                ? KRaft.combined()
+                                                : KRaft.combined().voters(voters))
                                 : before);
     }
 

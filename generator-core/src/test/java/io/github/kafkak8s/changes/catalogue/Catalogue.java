@@ -128,13 +128,15 @@ public final class Catalogue {
                 Change.of("1 → 3 brokers in combined mode", SMALL, COMBINED)
                         .fate(Fate.LOST)
                         .advice("Set [`voters(1)`](scaling.md#combined-mode)."),
-                brokers("3 → 4 brokers in combined mode", COMBINED, b -> b.count(4)).advice(REBALANCE),
+                brokers("3 → 4 brokers in combined mode", COMBINED, b -> b.count(4))
+                        .advice(REBALANCE),
                 brokers("3 → 5 brokers in combined mode", COMBINED, b -> b.count(5))
                         .advice("Set [`voters(3)`](scaling.md#combined-mode)."),
                 Change.of(
                                 "3 → 5 brokers in combined mode, with `voters(3)`",
                                 COMBINED,
-                                COMBINED.coordination(KRaft.combined().voters(3)).brokers(COMBINED.brokers().count(5)))
+                                COMBINED.coordination(KRaft.combined().voters(3))
+                                        .brokers(COMBINED.brokers().count(5)))
                         .advice(REBALANCE),
                 Change.of("3 → 1 brokers in combined mode", COMBINED, SMALL)
                         .fate(Fate.LOST)

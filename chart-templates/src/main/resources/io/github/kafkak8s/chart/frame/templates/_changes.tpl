@@ -47,7 +47,7 @@ after by name, each with the files of its pods, their static volumes, NetworkPol
 {{- $harms = append $harms (list "coordination" $release.Name (printf "ZooKeeper would change from %s to %s. Unless both addresses lead to the same ensemble, Kafka would no longer find your topics" (keys $quorum.members | sortAlpha | join ",") (keys $next.members | sortAlpha | join ","))) }}
 [% endif %]
 {{- else if and $quorum.set (eq $quorum.set $next.set) (ne (toJson $quorum.members) (toJson $next.members)) }}
-{{- $harms = append $harms (include "[= prefix =].voters" (list $quorum $.root (get $.after $next.set) $next) | fromJsonArray) }}
+{{- $harms = append $harms (include "[= prefix =].voters" (list $quorum $.root (get $.before $next.set) (get $.after $next.set) $next) | fromJsonArray) }}
 {{- end }}
 {{- range $name, $running := .before }}
 {{- $rendered := get $.after $name }}
@@ -76,7 +76,7 @@ after by name, each with the files of its pods, their static volumes, NetworkPol
 {{- if and $old.early (ne $old.voters $new.voters) }}
 {{- $voters := include "[= prefix =].quorum" (dict $name $running) | fromJson }}
 {{- $others := include "[= prefix =].quorum" (dict $name $rendered) | fromJson }}
-{{- $harms = append $harms (include "[= prefix =].voters" (list $voters $.root $rendered $others) | fromJsonArray) }}
+{{- $harms = append $harms (include "[= prefix =].voters" (list $voters $.root $running $rendered $others) | fromJsonArray) }}
 {{- end }}
 {{- $harms = include "[= prefix =].clients" (dict "before" $running "after" $rendered "name" $name "namespace" $release.Namespace "values" $values "root" $.root) | fromJsonArray | concat $harms }}
 {{- $lacks := list }}
@@ -342,7 +342,7 @@ files of its pods.
 {{- end }}
 {{- end }}
 
-{{- /* The harm of other members of a quorum, as a JSON array. Argument: the quorum before; the root; its StatefulSet afterwards; the quorum after. */}}
+{{- /* The harm of other members of a quorum, as a JSON array. Argument: the quorum before; the root; its StatefulSet before and after; the quorum after. */}}
 {{- define "[= prefix =].voters" -}}
 {{- $old := first . }}
 {{- $new := last . }}
@@ -356,8 +356,13 @@ files of its pods.
 {{- $instead = printf ". Keep %scontroller.replicaCount at %d. To change it, install a second release and copy the topics" $values (len $from) }}
 {{- if eq $old.kind "combined mode" }}
 {{- $instead = include "[= prefix =].setValue" (list (index . 1) "voters" (len $from | toString)) | print ". To keep the controllers, and run the other pods as plain brokers, " }}
-{{- if lt (int (index . 2).set.spec.replicas) (len $from) }}
+{{- if lt (int (index . 3).set.spec.replicas) (len $from) }}
 {{- $instead = printf ". Keep %sreplicaCount at %d or more, because you cannot remove brokers that are also controllers" $values (len $from) }}
+{{- end }}
+{{- /* The files name the new voters as soon as an update begins, even if these voters never started. */}}
+{{- $status := (index . 2).set.status | default dict }}
+{{- if and (lt (len $to) (len $from)) (ne (get $status "currentRevision") (get $status "updateRevision")) }}
+{{- $instead = printf "%s. But if new pods wait with the message \"set voters to %d\", this change is the repair, so accept it" $instead (len $to) }}
 {{- end }}
 {{- end }}
 {{- else if not (hasSuffix $domain (get $new.members (first $to))) }}
