@@ -37,6 +37,7 @@ public final class ChartValues {
         all.fullname();
         all.clusterId();
         brokers.count();
+        brokers.voters(described);
         all.rebalancing();
         ImageValues.addTo(rows, cluster, "image");
         all.finalizedVersion();
