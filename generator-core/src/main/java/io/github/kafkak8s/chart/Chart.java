@@ -5,6 +5,7 @@ import io.github.kafkak8s.chart.switches.OfferedValues;
 import io.github.kafkak8s.chart.switches.Switches;
 import io.github.kafkak8s.chart.template.Unexplained;
 import io.github.kafkak8s.chart.values.ChartValue;
+import io.github.kafkak8s.chart.values.ChartValues;
 import io.github.kafkak8s.chart.values.KnownValues;
 import io.github.kafkak8s.chart.values.ValuesSchema;
 import io.github.kafkak8s.config.ProgramJar;
@@ -34,13 +35,15 @@ public final class Chart {
         SortedMap<String, String> bodies = ChartTemplates.of(cluster, OfferedValues.of(cluster), resources);
         SortedMap<String, String> files = new TreeMap<>(bodies);
         files.putAll(new ChartFrame(cluster, info, values, bodies).files());
+        files.replaceAll((path, text) ->
+                path.startsWith("templates/") ? StrictFunctions.in(text, ChartValues.prefix(cluster)) : text);
         for (ProgramJar program : ProgramJar.values()) {
             String file = ChartDocuments.file(program);
             if (bodies.values().stream().anyMatch(body -> body.contains(file))) {
                 files.put(file, program.base64());
             }
         }
-        files.put("values.schema.json", ValuesSchema.of(values));
+        files.putAll(ValuesSchema.files(values));
         files.put(KnownValues.FILE, new KnownValues(values).text(cluster, new Switches(cluster).fixedValues()));
         return files;
     }
