@@ -96,7 +96,7 @@ def copy(pages):
 def main():
     if sys.version_info < (3, 11):
         sys.exit("The documentation site needs Python 3.11 or newer, not " + sys.version.split()[0])
-    others = [ROOT / name for name in ("README.md", "CHANGELOG.md", "CONTRIBUTING.md", "samples/README.md", "e2e/README.md")]
+    others = [ROOT / name for name in ("README.md", "CHANGELOG.md", "CONTRIBUTING.md", "samples/README.md", "e2e/README.md", "charts/kafka/README.md")]
     copy(others + sorted((ROOT / "docs").rglob("*.md")))
     command = [generator(), "build", "--strict", "--config-file", SOURCE / "mkdocs.yml"]
     build = subprocess.run(command, stderr=subprocess.PIPE, encoding="utf-8")

@@ -58,6 +58,7 @@ nav:
     - Any Kubernetes field: docs/decorations.md
   - Deploy:
     - Helm: docs/chart.md
+    - The ready-made chart: charts/kafka/README.md
     - Argo CD and Flux: docs/gitops.md
     - Environments and reviews: docs/repository.md
     - Maven plugin: docs/maven-plugin.md

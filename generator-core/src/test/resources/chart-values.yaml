@@ -1,6 +1,7 @@
 # The sections of docs/reference/chart-values.md, with an example for each value.
 Name and brokers:
   fullnameOverride: orders
+  clusterId: MkU3OEVBNTcwNTJENDM2Qk
   replicaCount: 5
   voters: 3
   leavingBrokers: 2
@@ -16,7 +17,25 @@ Switches of the ready-made chart:
   tls.existingSecret: kafka-certificates
   tls.subject: CN=kafka
   users: [{name: shop, produces: [orders], consumes: [payments-*]}]
+  listeners.client.protocol: SASL_PLAINTEXT
+  listeners.client.acceptOpen: true
+  plainUsers.names: [old-shop]
+  plainUsers.existingSecret: plain-passwords
+  rack.enabled: true
+  strictSpread: true
+  companions.kafbatUi.loginSecret: kafka-ui-login
+  jvmOptions: ["-XX:MaxDirectMemorySize=512m"]
+  extraVolumes: [{name: plugins, configMap: {name: plugins}}]
+  extraVolumeMounts: [{name: plugins, mountPath: /opt/plugins}]
+  initContainers: [{name: wait, image: "busybox:1.37", command: [sleep, "5"], resources: {limits: {memory: 32Mi}}}]
+  sidecars: [{name: agent, image: "registry.example.com/agent:1.2", resources: {limits: {memory: 128Mi}}}]
+  resources.requests.ephemeral-storage: 300Mi
+  resources.limits.ephemeral-storage: 2Gi
+  podSecurityContext.runAsUser: 1001
+  podSecurityContext.runAsGroup: 1001
+  podSecurityContext.fsGroup: 1001
   externalAccess.enabled: true
+  externalAccess.protocol: SSL
   externalAccess.type: NodePort
   externalAccess.acceptOpen: true
   externalAccess.port: 19094
@@ -76,6 +95,7 @@ Clients:
   ipFamilyPolicy: PreferDualStack
   ipFamilies: [IPv6]
   serviceMesh: istio-ambient
+  service.name: kafka
   service.annotations: {example.com/team: shop}
   listeners.NAME.peers: [{podSelector: {}}, {namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: shop}}}]
   listeners.NAME.domain: kafka.example.com

@@ -1,5 +1,6 @@
 package io.github.kafkak8s.e2e;
 
+import java.util.Optional;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
@@ -22,6 +23,8 @@ final class KafkaClient {
     private final KafkaPods cluster;
     private final String image;
     private final String namespace;
+    private Optional<String> server = Optional.empty();
+    private Optional<String> login = Optional.empty();
 
     private KafkaClient(KafkaPods cluster, String image, String namespace) {
         this.cluster = cluster;
@@ -76,7 +79,25 @@ final class KafkaClient {
 
     /** What {@link #tool} runs. */
     String command(String tool, String arguments) {
-        return "/opt/kafka/bin/" + tool + " --bootstrap-server " + cluster.bootstrap() + " " + arguments;
+        return commandWithoutLogin(tool, login.map(file -> "--command-config " + file + " ").orElse("") + arguments);
+    }
+
+    /** The same for a tool that gets its settings in another way. */
+    String commandWithoutLogin(String tool, String arguments) {
+        return "/opt/kafka/bin/" + tool + " --bootstrap-server " + server.orElseGet(cluster::bootstrap) + " " + arguments;
+    }
+
+    /** A client in the same pod, whose tools connect to another address, with the settings in a file of the pod. */
+    KafkaClient as(String address, String properties) {
+        KafkaClient other = new KafkaClient(cluster, image, namespace);
+        other.server = Optional.of(address);
+        other.login = Optional.of(properties);
+        return other;
+    }
+
+    /** The file with the settings of its login. */
+    Optional<String> login() {
+        return login;
     }
 
     /** Output of a script. */

@@ -30,11 +30,12 @@ final class Load implements AutoCloseable {
     static Load start(KafkaClient client, Topic topic, int number) {
         client.run("printf '%s\\n' acks=all enable.idempotence=true retries=2147483647 request.timeout.ms=15000"
                 + " delivery.timeout.ms=300000 max.block.ms=120000 >" + CONFIG);
+        client.login().ifPresent(file -> client.run("cat " + file + " >>" + CONFIG));
         // The tool of Kafka's own system tests: it says which records were acknowledged.
         Background producer = Background.start(
                 client,
                 "load",
-                client.command(
+                client.commandWithoutLogin(
                         "kafka-run-class.sh org.apache.kafka.tools.VerifiableProducer",
                         "--topic " + topic.name() + " --throughput 100 --acks -1 --producer.config " + CONFIG
                                 + " --value-prefix " + number));

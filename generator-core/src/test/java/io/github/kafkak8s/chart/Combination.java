@@ -1,5 +1,6 @@
 package io.github.kafkak8s.chart;
 
+import java.util.Set;
 import io.github.kafkak8s.chart.discovery.Lens;
 import io.github.kafkak8s.chart.switches.OfferedValues;
 import io.github.kafkak8s.chart.template.Type;
@@ -79,7 +80,16 @@ record Combination(
         if (value.path().equals("voters") && settings.containsKey("controller.enabled")) {
             return Lens.isOff(settings.get("voters"));
         }
-        return value.needs()
+        Object client = settings.getOrDefault("listeners.client.protocol", "");
+        boolean hasPasswords = !Set.of("SSL", "PLAINTEXT").contains(client)
+                || (settings.containsKey("externalAccess.enabled") && !"SSL".equals(settings.get("externalAccess.protocol")));
+        boolean conflicts = switch (value.path()) {
+            case "listeners.client.protocol" -> !settings.containsKey("tls.enabled") && !client.equals("PLAINTEXT");
+            case "companions.kafkaExporter.enabled", "companions.kafbatUi.enabled" -> client.equals("SSL");
+            case "plainUsers.names" -> !hasPasswords;
+            default -> value.path().startsWith("podSecurityContext.") && settings.containsKey("openshift");
+        };
+        return !conflicts && value.needs()
                 .map(path -> settings.containsKey(path) && isAvailable(value(path)))
                 .orElse(true);
     }
@@ -122,6 +132,9 @@ record Combination(
         if (Boolean.TRUE.equals(settings.get("externalAccess.enabled"))) {
             // No option of the description: it always accepts the open listener of this switch.
             put(tree, "externalAccess.acceptOpen", true);
+        }
+        if (settings.containsKey("listeners.client.protocol")) {
+            put(tree, "listeners.client.acceptOpen", true);
         }
         for (ChartValue value : values) {
             if (settings.containsKey(value.path())) {

@@ -222,6 +222,10 @@ final class FreshCollections {
                 List.of(Map.of("name", "no", "consumes", List.of("a*"), "groups", List.of())),
                 List.of(),
                 List.of(all),
+                List.of(Map.of("name", "admin", "fullAccess", true), with(owner, "fullAccess", false)),
+                List.of(with(all, "fullAccess", true), owner),
+                List.of(Map.of("name", "far", "owns", List.of("far"), "external", true, "namespace", "no")),
+                List.of(Map.of("name", "far", "owns", List.of("far"), "external", true, "subject", "CN=a b,O=1e3")),
                 List.of(with(all, "namespace", "1e3"), owner),
                 List.of(with(owner, "namespace", "no"), Map.of("name", "a", "owns", List.of("a"), "namespace", "no")),
                 List.of(with(

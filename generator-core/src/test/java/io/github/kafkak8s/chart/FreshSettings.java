@@ -86,6 +86,12 @@ final class FreshSettings {
             case "cpu" -> value.lens().type() == Type.OPTIONAL ? withEmpty(CPUS) : CPUS;
             case "memory" -> MEMORIES;
             case "heap" -> HEAPS;
+            case "ephemeral-storage" -> List.of("", "2Gi", "300Mi", "5G", "1Mi", "20Ti", "3000000000");
+            case "clusterId" -> List.of("", "null", "1e3", "MkU3OEVBNTcwNTJENDM2Qk", "_-0");
+            case "name" -> List.of("", "no", "null", "e1", "kafka");
+            case "names" -> List.of(List.of("a-b", "a.b", "a_b", "A"), List.of(), List.of("no", "1e3"));
+            case "loginSecret" -> NAMES;
+            case "jvmOptions", "extraVolumes", "extraVolumeMounts", "initContainers", "sidecars" -> FreshExtras.of(value.key());
             case "size" -> SIZES;
             case "finalizedVersion" -> List.of("", "3.9.0", "3.9.2", "");
             case "rebalancing" -> List.of("", "1Mi", "50Mi", "0.5G", "100000000", "");

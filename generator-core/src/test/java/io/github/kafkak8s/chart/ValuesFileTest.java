@@ -1,5 +1,7 @@
 package io.github.kafkak8s.chart;
 
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -27,7 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** values.yaml, its schema, the README's table and the templates know the same values. */
 class ValuesFileTest {
     private static final Pattern USED = Pattern.compile("[.]Values((?:[.][A-Za-z]+)+)");
-    private static final Pattern ENTRY = Pattern.compile("( *)([A-Za-z]+):.*");
+    private static final Pattern ENTRY = Pattern.compile("( *)([A-Za-z-]+):.*");
 
     static Set<String> bases() {
         return TriedBases.names();
@@ -81,6 +83,15 @@ class ValuesFileTest {
         });
     }
 
+    @Test
+    void theReadyMadeChartBeginsWithWhatMostPeopleSet() {
+        String head = ChartFolder.files("ready-chart").get("values.yaml").lines().limit(40).collect(Collectors.joining("\n"));
+
+        assertThat(List.of("replicaCount", "resources.limits.memory", "storage.size", "config", "topics", "users", "tls.enabled", "service.name"))
+                .allSatisfy(path -> assertThat(at(Yaml.readAll(head).get(0), path)).as(path).isNotNull());
+        assertThat(head).contains("#  - {name: orders", "#  - {name: shop");
+    }
+
     /** YAML takes these words for a boolean and for nothing. */
     @ParameterizedTest
     @ValueSource(strings = {"yes", "null"})
@@ -112,7 +123,7 @@ class ValuesFileTest {
                     path.removeLast();
                 }
                 path.addLast(entry.group(2));
-                if (above.matches(entry.group(1) + "# .*")) {
+                if (above.matches(entry.group(1) + "# .*") || line.contains("  # ")) {
                     missing.remove(String.join(".", path));
                 }
             }

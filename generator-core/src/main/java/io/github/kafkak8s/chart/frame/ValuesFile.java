@@ -1,5 +1,7 @@
 package io.github.kafkak8s.chart.frame;
 
+import java.util.stream.Collectors;
+import java.util.Comparator;
 import io.github.kafkak8s.chart.values.ChartValue;
 import io.github.kafkak8s.model.SmallProfile;
 import io.github.kafkak8s.model.unit.Cpu;
@@ -18,45 +20,84 @@ import java.util.function.Function;
 final class ValuesFile {
     private static final int WIDTH = 100;
 
+    /** The values and sections that most people set. */
+    private static final List<String> COMMON = List.of("replicaCount", "resources", "storage", "config", "topics", "users", "tls", "service");
+
+    private static final Map<String, String> EXAMPLES = Map.of(
+            "config", "log.retention.hours: 72",
+            "topics", "- {name: orders, partitions: 6, config: {cleanup.policy: compact}}",
+            "users", "- {name: shop, produces: [orders], consumes: [orders]}");
+
     private ValuesFile() {}
 
-    /** Sections and values from top to bottom, as lines. */
-    static List<String> of(List<ChartValue> values, Map<String, String> sections) {
+    /**
+     * Sections and values from top to bottom, as lines.
+     *
+     * @param isLong whether the file is so long that it should begin with a short form of what most people set
+     */
+    static List<String> of(List<ChartValue> values, Map<String, String> sections, boolean isLong) {
+        List<String> common = isLong ? COMMON : List.of();
+        List<ChartValue> all = new ArrayList<>(grouped(values, 0));
+        all.sort(Comparator.comparing(value -> common.contains(part(value, 0)) ? common.indexOf(part(value, 0)) : common.size()));
         List<String> lines = new ArrayList<>();
         Set<String> open = new HashSet<>();
-        for (ChartValue value : values) {
+        for (ChartValue value : all) {
             String path = value.path();
+            boolean isShort = common.contains(part(value, 0));
             String indent = "";
             for (int dot = path.indexOf('.'); dot >= 0; dot = path.indexOf('.', dot + 1)) {
                 String section = path.substring(0, dot);
                 if (open.add(section)) {
                     String key = section.substring(section.lastIndexOf('.') + 1);
-                    add(lines, indent, sections.getOrDefault(section, key), List.of(Yaml.scalar(key) + ":"));
+                    add(lines, indent, sections.getOrDefault(section, key), List.of(Yaml.scalar(key) + ":"), isShort);
                 }
                 indent += "  ";
             }
             // Helm merges the user's values into the defaults. Only the quotes let _other-charts.tpl tell the two apart.
             Object standard = value.lens().standard();
             Object written = path.equals("controller.replicaCount") ? standard.toString() : standard;
-            add(lines, indent, value.doc(), lines(Map.of(value.key(), written)));
+            add(lines, indent, value.doc(), lines(Map.of(value.key(), written)), isShort);
+            if (isShort && EXAMPLES.containsKey(path)) {
+                lines.add(indent + "#  " + EXAMPLES.get(path));
+            }
         }
         return lines;
     }
 
-    /** What has no section is apart from its neighbours. */
-    private static void add(List<String> lines, String indent, String doc, List<String> yaml) {
-        if (indent.isEmpty()) {
-            lines.add("");
+    /** The values with those of each section together. Their own order is the one in which they change a description. */
+    private static List<ChartValue> grouped(List<ChartValue> values, int depth) {
+        return values.size() == 1
+                ? values
+                : values.stream()
+                        .collect(Collectors.groupingBy(value -> part(value, depth), LinkedHashMap::new, Collectors.toList()))
+                        .values()
+                        .stream()
+                        .flatMap(section -> grouped(section, depth + 1).stream())
+                        .toList();
+    }
+
+    private static String part(ChartValue value, int depth) {
+        return value.path().split("[.]", -1)[depth];
+    }
+
+    /** The short form has only the first sentence, behind the key. Otherwise, what has no section is apart from its neighbours. */
+    private static void add(List<String> lines, String indent, String doc, List<String> yaml, boolean isShort) {
+        if (isShort) {
+            lines.add("%-28s  # %s".formatted(indent + yaml.get(0), doc.replaceFirst("(?<=[.]) .*", "")));
+        } else {
+            if (indent.isEmpty()) {
+                lines.add("");
+            }
+            String wrapped = doc.replaceAll("(.{1," + (WIDTH - indent.length()) + "})( |$)", "$1\n");
+            wrapped.lines().forEach(line -> lines.add(indent + "# " + line));
         }
-        String wrapped = doc.replaceAll("(.{1," + (WIDTH - indent.length()) + "})( |$)", "$1\n");
-        wrapped.lines().forEach(line -> lines.add(indent + "# " + line));
-        yaml.forEach(line -> lines.add(indent + line));
+        yaml.stream().skip(isShort ? 1 : 0).forEach(line -> lines.add(indent + line));
     }
 
     /** The rows of the table in README.md. */
     static List<Map<String, String>> table(List<ChartValue> values) {
         List<Map<String, String>> rows = new ArrayList<>();
-        for (ChartValue value : values) {
+        for (ChartValue value : grouped(values, 0)) {
             rows.add(Map.of(
                     "path", value.path(),
                     "standard", "`" + Json.line(value.lens().standard()).replace("|", "\\|") + "`",

@@ -13,6 +13,10 @@ Clients connect to each broker directly, so each broker needs its own address. S
 | `NodePort` | nothing | Port 30010 at the IP address of the broker's node. This works only without TLS. |
 | `Addresses` | `addresses: [192.0.2.70:9094, …]` | `192.0.2.70:9094`. You provide a proxy or a Service for each broker, for example in `extraObjects`. |
 
+```yaml
+externalAccess: {enabled: true, type: NodePort, acceptOpen: true}
+```
+
 For load balancers, you can also set `loadBalancerClass`, `labels` and `annotations`.[% if helm.isValue("externalAccess.brokerHost") %] `brokerAnnotations` requests a fixed address for each broker, and `brokerHost: kafka-{id}` changes the host names.[% endif %]
 
 

@@ -2,6 +2,19 @@
 [# part: readme-row #]
 | Prometheus metrics | `metrics.enabled: true` | pods restart |
 | a PodMonitor, alerts, a dashboard | also `enabled: true` in `metrics.podMonitor`, `metrics.prometheusRule`, `metrics.dashboard` | alerts restart the brokers |
+[# part: readme #]
+### Metrics
+
+All flags except the first need the Prometheus operator or Grafana.
+
+```yaml
+metrics:
+  enabled: true
+  podMonitor: {enabled: true}
+  prometheusRule: {enabled: true}
+  dashboard: {enabled: true}
+```
+
 [# part: production #]
 
 # The PodMonitor and the alerts need the Prometheus operator.

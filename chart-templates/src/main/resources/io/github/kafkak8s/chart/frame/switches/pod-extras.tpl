@@ -163,7 +163,7 @@ Added containers can also mount the volumes `config` and `data`, with `readOnly:
 {{- $ports := .ports }}
 {{- range $list, $containers := pick .section "initContainers" "sidecars" }}
 {{- range $containers }}
-{{- $path := printf "%s%s[%s]" $.path $list .name }}
+{{- $path := print $.path $list "[" .name "]" }}
 {{- if or (has .name $names) (regexMatch "^([= extraRules.containers =])$" .name) }}
 {{ $path }}: has the name of another container, or a name that the chart reserves. Use a different name
 {{- end }}
@@ -185,7 +185,7 @@ Added containers can also mount the volumes `config` and `data`, with `readOnly:
 {{- end }}
 {{- $annotations := .root.Values.podAnnotations | default dict | values | join " " }}
 {{- range $index, $volume := .section.extraVolumes }}
-{{- $path := printf "%sextraVolumes[%s]" $.path .name }}
+{{- $path := print $.path "extraVolumes[" .name "]" }}
 {{- if or (has .name (slice $volumes 0 $index)) (regexMatch "^([= extraRules.volumes =])$" .name) }}
 {{ $path }}: has the name of another volume, or a name that the chart reserves. Use a different name
 {{- else if and (hasKey . "emptyDir") (not (.emptyDir).sizeLimit) }}

@@ -19,7 +19,7 @@ All connections to Kafka are now encrypted, except for metrics. Clients log in w
 and fills the Secret `NAME-kafka-credentials`. The Secret contains `client.properties` for Java clients, and `user`, `password`, `ca.crt` and `bootstrap.servers` for other clients.
 A consumer may use the group that has its user's name, unless you list other `groups`.
 If two releases in one namespace have a user of the same name, give one of them another `secret`.
-For an administrator, list a name in `superUsers` instead. The notes of the release then show the command that sets its password.
+For an administrator, or a program whose topics you do not know, write `{name: admin, fullAccess: true}`.
 
 Anyone who can read Secrets or create pods in the release's namespace can become a super user. Run applications in other namespaces, and set the `namespace` of their users.
 
@@ -61,11 +61,46 @@ After such a change, search the pods' logs for `certificates.sh: ERROR`. If you 
 For a certificate that you provide, replace `generated` with `existingSecret` and `subject`. The certificate must allow both server and client authentication, and be valid for these DNS names:
 [= switchedNames =].[% if hasControllers %] The names of the controllers are needed only with `controller.enabled`.[% endif %]
 
-If the release is not named `[= name =]`, or its namespace is not `[= namespace =]`, adjust the names.[% if hasExternal %] With access from outside, add `*.DOMAIN` or the external hosts.[% endif %]
+If the release is not named `[= name =]`, if its namespace is not `[= namespace =]`, or if you set `service.name`, adjust the names.[% if hasExternal %] With access from outside, add `*.DOMAIN` or the external hosts.[% endif %]
 
 
 If you turn on TLS for a running cluster, `helm upgrade` refuses the change and prints the steps. They stop all pods for a few minutes, and keep the data.
 To turn on TLS without a break, you need a Java description with `TlsStep`.
+
+### Other logins
+
+Each of these needs `tls.enabled`, because the brokers always log in to each other with certificates. With `generated`, you never handle these certificates.
+
+| Clients | Set | Then |
+|---|---|---|
+| log in without TLS | `listeners.client.protocol: SASL_PLAINTEXT` | Also set `listeners.client.acceptOpen: true`. Use this only in a closed network. |
+| have certificates | `listeners.client.protocol: SSL` | The cluster's CA must sign them. A user's subject is `CN=NAME`, unless you set its `subject`. Companions cannot run. |
+| neither log in nor use TLS | `listeners.client.protocol: PLAINTEXT` | Also set `listeners.client.acceptOpen: true`. These clients have full access. |
+| support only PLAIN | `plainUsers` | Create a Secret with one key for each user. List each name in `users`, too. |
+[% if hasExternal %]
+| are outside Kubernetes | `externalAccess.protocol` | Their entries in `users` need `external: true`. The default protocol is `SASL_SSL`. |
+[% endif %]
+
+In this example, clients inside Kubernetes log in without TLS[% if hasExternal %], and clients outside need a certificate[% endif %]:
+
+```yaml
+tls: {enabled: true, generated: true}
+listeners:
+  client: {protocol: SASL_PLAINTEXT, acceptOpen: true}
+plainUsers: {names: [old-shop], existingSecret: plain-passwords}
+[% if hasExternal %]
+externalAccess: {enabled: true, domain: kafka.example.com, protocol: SSL}
+[% endif %]
+users:
+  - {name: admin, fullAccess: true}
+  - {name: old-shop, produces: [orders-*]}
+[% if hasExternal %]
+  - {name: partner, consumes: [orders-*], external: true, subject: "CN=partner,O=example"}
+[% endif %]
+```
+
+Anyone who can get a certificate from the cluster's CA can choose the brokers' subject, and become a super user. Sign client certificates only after you have checked their subjects.
+`helm upgrade` refuses a change of a protocol, because it cuts off the listener's clients.
 
 [# part: production #]
 
