@@ -235,6 +235,18 @@ public final class Layout {
         return hasCertificates() && cluster.security().acls();
     }
 
+    /** Whether ACLs exist, but the description exempts the clients of plaintext listeners from them. */
+    public boolean exemptsAnonymous() {
+        return hasAcls()
+                && clientListeners().stream()
+                        .anyMatch(listener -> listener.protocol() == SecurityProtocol.PLAINTEXT && listener.openAccepted() && !listener.isOutside());
+    }
+
+    /** Whether ACLs deny every request of a client that does not log in. */
+    public boolean deniesAnonymous() {
+        return hasAcls() && cluster.security().step().isEmpty() && !exemptsAnonymous();
+    }
+
     /** Whether generated ZooKeeper servers have TLS. */
     public boolean isZooKeeperEncrypted() {
         return zooKeeper
@@ -265,9 +277,14 @@ public final class Layout {
         return !isWithZooKeeper();
     }
 
-    /** Whether the brokers, without those of pools, are the controllers, too. */
+    /** Whether the first brokers, never those of pools, are the controllers, too. */
     public boolean isCombined() {
         return cluster.coordination() instanceof KRaft.Combined;
+    }
+
+    /** The number of controllers in combined mode, if it does not follow from the number of brokers. */
+    public Optional<Integer> describedVoters() {
+        return cluster.coordination() instanceof KRaft.Combined combined ? combined.voters() : Optional.empty();
     }
 
     /** Where ZooKeeper is, generated or not: a connect string. */

@@ -86,6 +86,12 @@ final class FreshSettings {
             case "cpu" -> value.lens().type() == Type.OPTIONAL ? withEmpty(CPUS) : CPUS;
             case "memory" -> MEMORIES;
             case "heap" -> HEAPS;
+            case "ephemeral-storage" -> List.of("", "2Gi", "300Mi", "5G", "1Mi", "20Ti", "3000000000");
+            case "clusterId" -> List.of("", "null", "1e3", "MkU3OEVBNTcwNTJENDM2Qk", "_-0");
+            case "name" -> List.of("", "no", "null", "e1", "kafka");
+            case "names" -> List.of(List.of("a-b", "a.b", "a_b", "A"), List.of(), List.of("no", "1e3"));
+            case "loginSecret" -> NAMES;
+            case "jvmOptions", "extraVolumes", "extraVolumeMounts", "initContainers", "sidecars" -> FreshExtras.of(value.key());
             case "size" -> SIZES;
             case "finalizedVersion" -> List.of("", "3.9.0", "3.9.2", "");
             case "rebalancing" -> List.of("", "1Mi", "50Mi", "0.5G", "100000000", "");
@@ -170,6 +176,10 @@ final class FreshSettings {
                 // More leave nobody, and are refused by both.
                 if (value.key().equals("leavingBrokers")) {
                     yield random.nextInt(4) == 0 ? 1L : 0L;
+                }
+                // Most other numbers are even, or exceed the number of brokers.
+                if (value.key().equals("voters")) {
+                    yield List.of(0L, 0L, 1L, 3L, 3L, 5L).get(random.nextInt(6));
                 }
                 long least = (Long) value.schema().get("minimum");
                 long most = (Long) value.schema().get("maximum");

@@ -31,6 +31,7 @@ public final class ChartFrame {
             "templates/_connections.tpl",
             "templates/_helpers.tpl",
             "templates/_limits.tpl",
+            "templates/_logins.tpl",
             "templates/_older-releases.tpl",
             "templates/_other-charts.tpl",
             "templates/_pods.tpl",
@@ -82,7 +83,7 @@ public final class ChartFrame {
         this.described = new FrameContext(cluster, values).map();
         described.put("info", info);
         described.put("longestName", longestName(cluster));
-        described.put("valuesFile", ValuesFile.of(values, switches.sections()));
+        described.put("valuesFile", ValuesFile.of(values, switches.sections(), !switches.names().isEmpty()));
         described.put("table", ValuesFile.table(values));
         this.context =
                 cluster.chartSwitches().isEmpty() ? described : FrameSwitches.context(cluster, values, described);

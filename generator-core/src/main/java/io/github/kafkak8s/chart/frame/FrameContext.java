@@ -1,5 +1,6 @@
 package io.github.kafkak8s.chart.frame;
 
+import io.github.kafkak8s.yaml.Json;
 import io.github.kafkak8s.chart.values.ChartValue;
 import io.github.kafkak8s.chart.values.ChartValues;
 import io.github.kafkak8s.chart.values.CompanionValues;
@@ -60,6 +61,13 @@ final class FrameContext {
         context.put("namespace", cluster.namespace().name());
         context.put("coordination", coordination());
         context.put("countIsValue", helm.isValue("replicaCount"));
+        context.put(
+                "defaultVoters",
+                values.stream()
+                        .filter(value -> value.path().equals("voters"))
+                        .findFirst()
+                        .map(value -> value.lens().standard())
+                        .orElse(0L));
         new FrameStorage(layout, values, helm).putTo(context);
         new FrameSettings(layout).putTo(context);
         context.put("guard", FrameUpgrades.of(layout, helm));
@@ -101,9 +109,9 @@ final class FrameContext {
         context.put("givenNames", GivenNames.of(cluster));
         context.put(
                 "brokers", templated(layout.brokers().name(), layout.brokers().isNamed()));
-        boolean isNamed = cluster.networking().bootstrapService().isPresent();
-        new FrameListeners(layout, prefix).putTo(context, templated(Names.bootstrapService(cluster), isNamed));
-        context.put("bootstrapName", expression(Names.bootstrapService(cluster), isNamed));
+        String bootstrap = "include \"" + prefix + ".bootstrap\" .";
+        new FrameListeners(layout, prefix).putTo(context, cluster.networking().bootstrapService().orElse("{{ " + bootstrap + " }}"));
+        context.put("bootstrapName", cluster.networking().bootstrapService().map(Json::line).orElse(bootstrap));
         new FrameTopics(layout, helm).putTo(context, this::expression);
     }
 

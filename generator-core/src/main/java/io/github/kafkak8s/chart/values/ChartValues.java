@@ -35,7 +35,9 @@ public final class ChartValues {
         PodValues pods = new PodValues(rows, cluster, PodSet.Kind.BROKER);
         AllPods allPods = new AllPods(rows, cluster);
         all.fullname();
+        all.clusterId();
         brokers.count();
+        brokers.voters(described);
         all.rebalancing();
         ImageValues.addTo(rows, cluster, "image");
         all.finalizedVersion();
