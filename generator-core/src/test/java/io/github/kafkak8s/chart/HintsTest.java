@@ -25,7 +25,7 @@ class HintsTest {
                 "no-controllers.yaml -> runs no ZooKeeper servers & Set storage.size to \"40Gi\" & controller: had no pods -> from 1 to",
                 "key-of-the-umbrella.yaml -> name: is not a value & list it in umbrellaKeys & \"40Gi\" & log.retention.hours: 72 -> schema",
                 "request-without-limit.yaml -> Set resources.limits.memory to 6Gi -> Remove the request",
-                "section-without-pods.yaml -> storage.size to \"200Gi\" & broker: had no pods & one zone can hold all replicas -> 8Gi",
+                "section-without-pods.yaml -> storage.size to \"200Gi\" & broker: had no pods & set rack.enabled to true -> 8Gi",
                 "peer-with-an-invalid-label.yaml -> values[0]: is \"\\x7f\", but must be & values[1]: is \"apache/kafka\" -> at least 1",
                 "{image: {registry: mirror}, replicaCount: 0, persistence: {size: 9Gi}, heap: 4Gi, topics: [{name: a, partitions: x},"
                         + " {name: b, replicationFactor: 7}]} -> image.registry: is \"mirror\" & replicaCount: is 0 & \"9Gi\""
@@ -33,6 +33,9 @@ class HintsTest {
                 "config: {num.io.thread: 1, log.retention.second: 9} -> Did you mean num.io.threads? Otherwise & check the unit -> umbrella",
                 "{storage: {clasName: a}, topics: [{name: a, config: {retension.ms: 9}}]} -> mean className? & mean retention.ms? -> unit",
                 "{env: {A: [hunter2]}, config: {ssl.key.password: hunter2}} -> env.A: must be & config.ssl.key.password -> hunter2",
+                "{kraft: {clusterId: abc}, containerSecurityContext: {runAsUser: 2000}, sasl: {enabledMechanisms: PLAIN},"
+                        + " tls: {sslClientAuth: required}} -> Set clusterId to \"abc\" & Set podSecurityContext.runAsUser to 2000"
+                        + " & use plainUsers & For client certificates -> Java description",
                 "logRetentionBytes: _15_000_000_000 -> Add log.retention.bytes: \"15000000000\" -> _000",
                 "persistence: {storageClass: '-'} -> Set storage.className to (a DNS name -> \"-\"",
                 "{persistence: {size: 2Gi}, controller: {persistence: {size: 90Gi}}} -> \"90Gi\" & persistence: had no effect -> 2Gi",

@@ -11,6 +11,21 @@
 {{- end }}
 {{- end }}
 
+{{- /* Stops at once if the settings of the topics alone are too large, because checking each topic takes long. Argument: the unchecked topics. */}}
+{{- define "[= prefix =].refuseManyTopics" }}
+{{- $size := 0 }}
+{{- range ternary . list (kindIs "slice" .) }}
+{{- if and (kindIs "map" .) (kindIs "map" .config) }}
+{{- range $key, $value := .config }}{{ $size = add $size (len $key) (toJson $value | trimAll `"` | len) 2 }}{{ end }}
+{{- end }}
+{{- end }}
+{{- if gt $size [= mostTopicText =] }}{{ include "[= prefix =].manyTopics" $size | printf "1 problem(s)\n  %s." | fail }}{{ end }}
+{{- end }}
+
+{{- define "[= prefix =].manyTopics" -}}
+topics: have {{ . }} characters of settings, but a ConfigMap holds at most 1 MiB. Use at most [= mostTopicText =], and set defaults in config instead
+{{- end }}
+
 {{- /* Values that are too large for the ConfigMap of the topics, or for a Helm release, each in a line. Argument: the root. */}}
 {{- define "[= prefix =].sizeProblems" }}
 {{- $text := toJson .Values }}
@@ -18,7 +33,7 @@
 {{- $size := 0 }}
 {{- range include "[= prefix =].topics" . | fromJson }}{{ $size = add $size (len .) }}{{ end }}
 {{- if gt $size [= mostTopicText =] }}
-topics: have {{ $size }} characters of settings, but a ConfigMap holds at most 1 MiB. Use at most [= mostTopicText =], and set defaults in config instead
+{{ include "[= prefix =].manyTopics" $size }}
 {{- end }}
 {{- /* Templates cannot compress. Words that do not repeat are a lower limit, so the chart refuses no release that would fit. */}}
 {{- $words := dict }}

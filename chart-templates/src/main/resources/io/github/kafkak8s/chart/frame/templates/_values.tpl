@@ -14,6 +14,7 @@ Argument: the root.
 {{- end }}
 {{- $values := deepCopy .Values }}
 {{- $refused := include "[= prefix =].umbrellaKeys" (list $values $known) }}
+{{- include "[= prefix =].refuseManyTopics" ($values.topics | default list) }}
 {{- $old := dict }}
 {{- include "[= prefix =].oldLayout" (list $values $old) }}
 {{- $rules := .Files.Get "allowed-values.json" | required "allowed-values.json is missing. Copy the whole folder of the chart" | fromJson }}
