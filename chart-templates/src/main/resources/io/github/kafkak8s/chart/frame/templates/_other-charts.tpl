@@ -131,7 +131,7 @@ replicaCount: this chart runs {{ $values.replicaCount }} broker(s), but Bitnami'
 [% if cluster.networking().bootstrapService().isEmpty() %]
 {{- if not $values.service.name }}
 {{- $name := ternary $root.Release.Name (print $root.Release.Name "-" $root.Chart.Name) (contains $root.Chart.Name $root.Release.Name) }}
-service.name: clients of the other chart connect to {{ $values.fullnameOverride | default $name }}, but this chart's Service is {{ [= bootstrapName | replace('" .)', '" $root)') =] }}. To keep the address, set service.name to the name of the old Service
+service.name: clients of the other chart connect to {{ $values.fullnameOverride | default $name }}, but this chart's Service is {{ with $root }}{{ [= bootstrapName =] }}{{ end }}. To keep the address, set service.name to the name of the old Service
 {{- end }}
 [% endif %]
 [% if helm.isValue("listeners.client.peers") %]
