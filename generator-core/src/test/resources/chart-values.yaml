@@ -19,6 +19,9 @@ Switches of the ready-made chart:
   users: [{name: shop, produces: [orders], consumes: [payments-*]}]
   listeners.client.protocol: SASL_PLAINTEXT
   listeners.client.acceptOpen: true
+  listeners.client.port: 29092
+  serviceAccount.create: false
+  serviceAccount.name: kafka
   plainUsers.names: [old-shop]
   plainUsers.existingSecret: plain-passwords
   rack.enabled: true

@@ -36,7 +36,7 @@ public enum ChartSwitch {
     EMPTY_DIR,
     /**
      * Adds {@code extraVolumes}, {@code extraVolumeMounts}, {@code initContainers}, {@code sidecars}, {@code jvmOptions} and
-     * {@code ephemeral-storage} for brokers and controllers, and {@code podSecurityContext} for all pods. If the description adds
+     * {@code ephemeral-storage} for brokers and controllers, {@code podSecurityContext} for all pods, and the name of the brokers' ServiceAccount. If the description adds
      * containers, volumes or JVM options to some pods itself, the chart leaves out the corresponding values.
      */
     POD_EXTRAS,

@@ -160,6 +160,16 @@ public sealed interface PodGroup<G extends PodGroup<G>> extends Extensible<G>
         return pods(pods().serviceAccountAnnotation(key, value));
     }
 
+    /** Sets the name of the pods' generated ServiceAccount, for example the name that a cloud role trusts. Default: the name of the StatefulSet. */
+    default G serviceAccountName(String name) {
+        return pods(pods().serviceAccount(name, false));
+    }
+
+    /** Runs the pods with a ServiceAccount that already exists in the cluster's namespace. No ServiceAccount is generated for these pods. */
+    default G existingServiceAccount(String name) {
+        return pods(pods().serviceAccount(name, true));
+    }
+
     /**
      * Adds an environment variable to the main container, for example {@code env("TZ", "Etc/UTC")}. Your variables appear in {@code env} after
      * the generated ones, sorted by name. Kubernetes expands {@code $(VAR)} in the value if {@code VAR} is an earlier entry, such as

@@ -38,8 +38,13 @@ public record PodSettings(
         serviceAccountAnnotations = Copy.of(serviceAccountAnnotations);
     }
 
-    /** Custom names for the StatefulSet and its headless Service. */
-    public record Names(Optional<String> statefulSet, Optional<String> service) {}
+    /** Custom names for the StatefulSet, its headless Service, and the ServiceAccount, which may already exist. */
+    public record Names(Optional<String> statefulSet, Optional<String> service, Optional<String> serviceAccount, boolean serviceAccountExists) {
+        /** Names with the default ServiceAccount. */
+        public Names(Optional<String> statefulSet, Optional<String> service) {
+            this(statefulSet, service, Optional.empty(), false);
+        }
+    }
 
     /** Additional labels and annotations, sorted by key. */
     public record Metadata(SortedMap<String, String> labels, SortedMap<String, String> annotations) {
@@ -99,6 +104,10 @@ public record PodSettings(
     /** Replaces all additional labels and annotations. */
     public PodSettings metadata(Metadata metadata) {
         return Copy.with(this, PodSettings::metadata, metadata);
+    }
+
+    PodSettings serviceAccount(String name, boolean exists) {
+        return names(Copy.with(Copy.withPresent(names, Names::serviceAccount, name), Names::serviceAccountExists, exists));
     }
 
     PodSettings timing(Timing timing) {

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.TestInstance;
 import java.util.Base64;
 import org.junit.jupiter.api.DisplayName;
 import java.util.jar.Manifest;
+import java.io.IOException;
 import java.util.jar.JarOutputStream;
 import java.util.jar.JarEntry;
 import com.fasterxml.jackson.core.type.TypeReference;

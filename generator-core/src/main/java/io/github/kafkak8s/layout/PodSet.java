@@ -173,6 +173,16 @@ public record PodSet(Layout layout, Kind kind, Optional<String> pool, String pat
         return name() + "-" + ordinal;
     }
 
+    /** The name of the pods' ServiceAccount. */
+    public String serviceAccount() {
+        return group.pods().names().serviceAccount().orElseGet(this::name);
+    }
+
+    /** Whether that ServiceAccount is generated. */
+    public boolean createsServiceAccount() {
+        return !group.pods().names().serviceAccountExists();
+    }
+
     /** What follows the pod's name in its DNS name, dot included. */
     public String domain() {
         return "." + service() + "." + cluster().namespace().name() + ".svc."

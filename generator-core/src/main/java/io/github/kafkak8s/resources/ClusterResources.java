@@ -37,7 +37,9 @@ public final class ClusterResources {
             SortedMap<String, String> files = ConfigFiles.of(podSet);
             objects.addAll(PersistentVolumes.of(podSet));
             objects.addAll(PersistentVolumeClaims.objects(podSet));
-            objects.add(ServiceAccounts.of(podSet));
+            if (podSet.createsServiceAccount()) {
+ objects.add(ServiceAccounts.of(podSet));
+ }
             objects.add(ConfigMaps.of(podSet, files));
             objects.add(Services.headless(podSet));
             if (cluster.pods().disruptionBudgets() && podSet.pool().isEmpty()) {

@@ -52,7 +52,7 @@ final class NodeReaders {
     private static Subject subject(PodSet brokers) {
         return new SubjectBuilder()
                 .withKind("ServiceAccount")
-                .withName(brokers.name())
+                .withName(brokers.serviceAccount())
                 .withNamespace(brokers.cluster().namespace().name())
                 .build();
     }

@@ -55,7 +55,7 @@ final class Pods {
     private static PodSpec pod(PodSet podSet) {
         Additions additions = PodAdditions.of(podSet);
         PodSpec pod = PodSpecs.of(podSet)
-                .withServiceAccountName(podSet.name())
+                .withServiceAccountName(podSet.serviceAccount())
                 .withTerminationGracePeriodSeconds(StopDelay.untilKilled(podSet).toSeconds())
                 .withHostAliases(ExtraContainers.hostAliases(additions.hostAliases()))
                 .withAffinity(Scheduling.affinity(podSet))

@@ -10,7 +10,7 @@ final class ServiceAccounts {
 
     static HasMetadata of(PodSet podSet) {
         return new ServiceAccountBuilder()
-                .withNewMetadataLike(Meta.of(podSet, podSet.name()))
+                .withNewMetadataLike(Meta.of(podSet, podSet.serviceAccount()))
                 .withAnnotations(podSet.group().pods().serviceAccountAnnotations())
                 .endMetadata()
                 .withAutomountServiceAccountToken(false)

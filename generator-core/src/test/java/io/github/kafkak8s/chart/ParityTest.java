@@ -144,7 +144,9 @@ class ParityTest {
             Combination combination = DEFAULTS.get(name);
             for (ChartValue value : values) {
                 if (random.nextInt(4) < share) {
-                    combination = combination.with(value, FreshSettings.draw(value, random));
+                    Combination next = combination.with(value, FreshSettings.draw(value, random));
+                    // With the many values of switches, hardly any draw would be valid as a whole.
+                    combination = next.base().chartSwitches().isEmpty() || SwitchPositions.isValid(next.withoutIdle()) ? next : combination;
                 }
             }
             if (random.nextInt(4) < share) {

@@ -166,7 +166,7 @@ final class SwitchPositions {
         return tuned;
     }
 
-    private static boolean isValid(Combination combination) {
+    static boolean isValid(Combination combination) {
         return Check.problems(combination.cluster()).isEmpty();
     }
 }

@@ -225,8 +225,8 @@ public sealed interface Access {
      * Exposes the listener through node ports, where each broker advertises the IP address of its own node ({@code status.hostIP}). You
      * need no DNS name, and no single node must stay up. In the generated client settings, replace {@code NODE_IP} with the address of any node.
      *
-     * <p>Caution: clients must be able to reach the nodes' internal addresses. The listener cannot use TLS, because no certificate is valid
-     * for addresses that are not known in advance.
+     * <p>Caution: clients must be able to reach the nodes' internal addresses. With TLS, you must provide the certificate in a Secret,
+     * and it must list the addresses of all nodes.
      *
      * @param firstPort a port from 30000 to 32767. The following ports must be free for the other brokers.
      */

@@ -110,7 +110,7 @@ final class FrameContext {
         context.put(
                 "brokers", templated(layout.brokers().name(), layout.brokers().isNamed()));
         String bootstrap = "include \"" + prefix + ".bootstrap\" .";
-        new FrameListeners(layout, prefix).putTo(context, cluster.networking().bootstrapService().orElse("{{ " + bootstrap + " }}"));
+        new FrameListeners(layout, prefix, helm).putTo(context, cluster.networking().bootstrapService().orElse("{{ " + bootstrap + " }}"));
         context.put("bootstrapName", cluster.networking().bootstrapService().map(Json::line).orElse(bootstrap));
         new FrameTopics(layout, helm).putTo(context, this::expression);
     }

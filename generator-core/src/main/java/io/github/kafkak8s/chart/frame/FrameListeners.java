@@ -34,7 +34,10 @@ public final class FrameListeners {
     private final String prefix;
     private final String fullname;
 
-    FrameListeners(Layout layout, String prefix) {
+    private final boolean hasPortValue;
+
+    FrameListeners(Layout layout, String prefix, HelmExpressions helm) {
+        this.hasPortValue = helm.isValue("listeners.client.port");
         this.prefix = prefix;
         this.cluster = layout.cluster();
         this.layout = layout;
@@ -104,7 +107,7 @@ public final class FrameListeners {
         for (Listener listener : layout.clientListeners()) {
             Map<String, Object> one = new LinkedHashMap<>();
             one.put("name", listener.name());
-            one.put("port", listener.port());
+            one.put("port", hasPortValue ? "(int .Values.listeners.client.port)" : listener.port());
             one.put("address", address(listener, bootstrap));
             one.put("login", listener.protocol().toString());
             one.put("issuer", listener.tokens().map(Tokens::issuer).orElse(""));
@@ -220,6 +223,6 @@ public final class FrameListeners {
         return (listener.access() instanceof Access.ByName
                         ? fullname + "-bootstrap.{{ " + values + ".domain }}"
                         : bootstrap + ".{{ .Release.Namespace }}.svc")
-                + ":" + listener.advertisedPort();
+                + ":" + (hasPortValue ? "{{ int .Values.listeners.client.port }}" : listener.advertisedPort());
     }
 }

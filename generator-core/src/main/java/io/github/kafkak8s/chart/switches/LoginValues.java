@@ -43,6 +43,11 @@ final class LoginValues {
         protocol(rows.in("listeners.client."), CLIENT, "Protocol of the listener. Empty means SASL_SSL with tls.enabled, else PLAINTEXT. With tls.enabled, also choose"
                 + " from SASL_PLAINTEXT (passwords without TLS), SSL (client certificates) and PLAINTEXT (full access without a login).",
                 "SASL_PLAINTEXT", "SSL", "PLAINTEXT", "SASL_SSL");
+        rows.at("listeners.client.port", "port of the listener " + CLIENT)
+                .doc("Port of the listener in the pods and on the bootstrap Service. If you change it, clients are cut off.")
+                .schema(Schemas.integer(1024, 65_535))
+                .probes(29_092L, 6667L)
+                .integer(Obstacle.CLIENT_PORT, (before, port) -> ListenerValues.changed(before, CLIENT, one -> Copy.with(one, Listener::port, port)));
         rows.at("listeners.client.acceptOpen", "clients without TLS")
                 .doc("Set to true to allow SASL_PLAINTEXT or PLAINTEXT in spite of tls.enabled. Use this only in a closed network.")
                 .schema(Schemas.FLAG)

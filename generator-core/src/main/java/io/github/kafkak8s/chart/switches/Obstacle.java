@@ -13,7 +13,7 @@ import java.util.function.Predicate;
  * @param words the end of the sentence "the description has …"
  */
 record Obstacle(String words, Predicate<Layout> isIn) {
-    private static final int CLIENT_PORT = 9092;
+    static final int CLIENT_PORT = 9092;
 
     static final Obstacle INHERITED = new Obstacle(
             "the connections of a previous installation",

@@ -1,5 +1,7 @@
 package io.github.kafkak8s.chart.switches;
 
+import io.github.kafkak8s.chart.discovery.Derived.Use;
+import io.github.kafkak8s.chart.template.Type;
 import java.util.Set;
 import io.github.kafkak8s.model.pod.PodSecurity;
 import java.util.TreeSet;
@@ -22,7 +24,7 @@ import io.github.kafkak8s.layout.Layout;
 import io.github.kafkak8s.chart.values.trees.Containers;
 import io.github.kafkak8s.chart.values.ValueBuilder;
 
-/** What users of Helm expect of every chart: added containers and volumes, JVM options, ephemeral storage, and user and group IDs. */
+/** What users of Helm expect of every chart: added containers and volumes, JVM options, ephemeral storage, IDs and the ServiceAccount. */
 final class PodExtrasSwitch implements Switch {
     private static final Set<PodSet.Kind> ALL = EnumSet.allOf(PodSet.Kind.class);
 
@@ -41,6 +43,9 @@ final class PodExtrasSwitch implements Switch {
     public void rows(Rows rows, KafkaCluster fully) {
         Layout layout = Layout.of(fully);
         PodExtras.of(layout).forEach(extras -> extras.rows(rows));
+        if (fully.brokers().pods().names().serviceAccount().isEmpty()) {
+            serviceAccount(rows.before("serviceAccount").in("serviceAccount."));
+        }
         PodSecurity described = fully.brokers().pods().security();
         boolean isShared = layout.podSets().stream().allMatch(podSet -> podSet.group().pods().security().equals(described));
         if (isShared && Stream.of(described.user(), described.group(), described.fsGroup()).allMatch(Optional::isPresent)) {
@@ -50,6 +55,18 @@ final class PodExtrasSwitch implements Switch {
             id(ids.at("runAsGroup", "group ID").probes(3001L, 3002L).doc("Group ID of all containers."), 0, described, PodSecurity::group);
             id(ids.at("fsGroup", "group of the volumes").probes(4001L, 4002L).doc("Group ID that owns the volumes."), 0, described, PodSecurity::fsGroup);
         }
+    }
+
+    private static void serviceAccount(Rows rows) {
+        rows.at("create", "ServiceAccount")
+                .doc("Whether to create the ServiceAccount. If false, the brokers use the existing one in name, or else the namespace's default.")
+                .enabled(before -> before.brokers(before.brokers().existingServiceAccount("default")));
+        rows.at("name", "name of the ServiceAccount")
+                .doc("Name of the ServiceAccount. Empty means the name of the brokers' StatefulSet.")
+                .schema(Schemas.OPTIONAL_DNS_NAME)
+                .probes("account-a", "account-b.example")
+                .text(Type.OPTIONAL, "", (before, name) -> before.brokers(Layout.of(before).brokers().createsServiceAccount()
+                        ? before.brokers().serviceAccountName(name) : before.brokers().existingServiceAccount(name)));
     }
 
     private static void id(ValueBuilder row, long least, PodSecurity described, Copy.Component<PodSecurity, Optional<Long>> id) {
@@ -64,6 +81,9 @@ final class PodExtrasSwitch implements Switch {
 
     @Override
     public void derived(DerivedRows rows) {
+        if (rows.isValue("serviceAccount.name")) {
+            rows.add(rows.include("serviceAccount", "$"), "name of the ServiceAccount", Type.TEXT, Use.CONTENT, layout -> layout.brokers().serviceAccount());
+        }
         PodExtras.of(Layout.of(rows.cluster())).forEach(extras -> extras.derived(rows));
     }
 

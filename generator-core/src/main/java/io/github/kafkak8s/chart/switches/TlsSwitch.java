@@ -1,5 +1,7 @@
 package io.github.kafkak8s.chart.switches;
 
+import io.github.kafkak8s.check.network.ListenerRules;
+import java.util.TreeSet;
 import io.github.kafkak8s.model.companion.ClusterAccess;
 import io.github.kafkak8s.check.Grammar;
 import io.github.kafkak8s.chart.discovery.Derived.Use;
@@ -169,7 +171,7 @@ final class TlsSwitch implements Switch {
     @Override
     public Map<String, String> sections() {
         return Map.of(
-                "listeners.client", "Port 9092, for clients inside Kubernetes.",
+                "listeners.client", "The listener for clients inside Kubernetes.",
                 "plainUsers", "Logins for clients that do not support SCRAM.",
                 "tls", "TLS, logins and ACLs. Decide before you install, because a later change needs a short break.");
     }
@@ -205,6 +207,7 @@ final class TlsSwitch implements Switch {
         BY_TLS.forEach(name -> context.put(name, either(ENABLED, context.get(name), described.get(name))));
         context.put("subject", either("tls.existingSecret", "{{ .Values.tls.subject }}", context.get("subject")));
         context.put("authority", TlsConfig.CA);
+        context.put("takenPorts", new TreeSet<>(ListenerRules.TAKEN_PORTS.keySet()));
  context.put("credentialsDir", ClusterAccess.CREDENTIALS);
         context.put(
                 "uses",

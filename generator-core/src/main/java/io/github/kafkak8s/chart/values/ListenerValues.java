@@ -181,7 +181,7 @@ public final class ListenerValues {
                 .doc("DNS name or IP address that leads to one or more nodes. All brokers advertise it to external"
                         + " clients. If you change it, external clients are cut off until all brokers have restarted."
                         + (isOptional
-                                ? " Without TLS, you can leave it empty. Each broker then advertises the internal IP address of its own node."
+                                ? " If it is empty, each broker advertises the internal IP address of its own node. With TLS, your own certificate must then list all nodes."
                                 : ""))
                 .schema(orEmpty(standard, listener.isEncrypted() ? Schemas.CERTIFIED_ADDRESS : Schemas.ADDRESS))
                 .probes(

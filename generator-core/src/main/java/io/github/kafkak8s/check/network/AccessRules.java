@@ -1,5 +1,6 @@
 package io.github.kafkak8s.check.network;
 
+import io.github.kafkak8s.model.listener.Certificates;
 import io.github.kafkak8s.check.Grammar;
 import io.github.kafkak8s.check.NameRules;
 import io.github.kafkak8s.check.Problems;
@@ -75,7 +76,8 @@ public final class AccessRules {
             Layout layout, Problems problems, Listener listener, Access.NodePorts ports, Map<Integer, String> taken) {
         if (ports.isOfEachNode()) {
             problems.addIf(
-                    listener.isEncrypted(),
+                    // Only a certificate that users provide can list the addresses of all nodes.
+ listener.isEncrypted() && !(listener.certificates().or(() -> layout.cluster().security().certificates()).orElse(null) instanceof Certificates.OfSecret),
                     "advertises the addresses of nodes, for which the certificate is not valid."
                             + " Name a host, as in Access.nodePorts(\"nodes.example.com\", " + ports.firstPort()
                             + ").");

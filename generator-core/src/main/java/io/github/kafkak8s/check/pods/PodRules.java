@@ -1,5 +1,8 @@
 package io.github.kafkak8s.check.pods;
 
+import io.github.kafkak8s.check.NameRules;
+import io.github.kafkak8s.layout.Names;
+import java.util.stream.Stream;
 import io.github.kafkak8s.check.Grammar;
 import io.github.kafkak8s.check.LabelRules;
 import io.github.kafkak8s.check.Problems;
@@ -10,7 +13,7 @@ import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 
-/** Checks user ids for the Pod Security level restricted, and host aliases. */
+/** Checks user ids for the Pod Security level restricted, ServiceAccounts and host aliases. */
 public final class PodRules {
     private static final long HIGHEST_ID = Integer.MAX_VALUE;
 
@@ -23,10 +26,26 @@ public final class PodRules {
         // Images that any user may run have files of the group 0.
         id(here.at("group"), "group", security.group(), 0);
         id(here.at("fsGroup"), "group", security.fsGroup(), 0);
+        podSet.group().pods().names().serviceAccount().ifPresent(name -> serviceAccount(podSet, problems, name));
         Set<String> addresses = new HashSet<>();
         for (HostAlias alias : podSet.group().pods().additions().hostAliases()) {
             hostAlias(problems.at(".hostAlias[" + alias.ip() + "]"), alias, addresses);
         }
+    }
+
+    private static void serviceAccount(PodSet podSet, Problems problems, String name) {
+        Problems here = problems.at(podSet.createsServiceAccount() ? ".serviceAccountName" : ".existingServiceAccount");
+        NameRules.object(here, "ServiceAccount", name);
+        Stream<String> others = podSet.layout().podSets().stream()
+                .filter(other -> other.createsServiceAccount() && !other.name().equals(podSet.name()))
+                .map(PodSet::serviceAccount);
+        Stream<String> reserved = Stream.of("default", Names.topics(podSet.cluster()), Names.certificates(podSet.cluster()), Names.testClients(podSet.cluster()));
+        here.addIf(
+                podSet.createsServiceAccount() && Stream.concat(others, reserved).anyMatch(name::equals),
+                "\"" + name + "\" is the name of another ServiceAccount. Use a different name, or existingServiceAccount(…).");
+        here.addIf(
+                !podSet.createsServiceAccount() && !podSet.group().pods().serviceAccountAnnotations().isEmpty(),
+                "is not generated, so serviceAccountAnnotation(…) has no effect. Remove the annotations, or use serviceAccountName(…).");
     }
 
     private static void id(Problems problems, String what, Optional<Long> number, long least) {

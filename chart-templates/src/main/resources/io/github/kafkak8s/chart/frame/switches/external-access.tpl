@@ -10,7 +10,7 @@ Clients connect to each broker directly, so each broker needs its own address. S
 |---|---|---|
 | `LoadBalancer` | `domain: kafka.example.com` | `[= layout.brokers().pod(0) =].kafka.example.com:9094`. ExternalDNS creates the names, or you create them yourself. |
 | `NodePort` | `host: 192.0.2.21` | `192.0.2.21:30010`. Each further broker uses the next port. |
-| `NodePort` | nothing | Port 30010 at the IP address of the broker's node. This works only without TLS. |
+| `NodePort` | nothing | Port 30010 at the IP address of the broker's node. With TLS, the certificate in `tls.existingSecret` must list the addresses of all nodes. |
 | `Addresses` | `addresses: [192.0.2.70:9094, …]` | `192.0.2.70:9094`. You provide a proxy or a Service for each broker, for example in `extraObjects`. |
 
 ```yaml
@@ -81,8 +81,8 @@ externalAccess.domain: results in host names of more than [= longestHost =] char
 {{- if regexMatch $unspecified $access.host }}
 externalAccess.host: {{ $access.host }} is not an address that clients can connect to. Set a DNS name or an IP address of a node. For kind with port mappings, use localhost
 [% if hasTls %]
-{{- else if and .Values.tls.enabled (ne $access.protocol "SASL_PLAINTEXT") (not $access.host) }}
-externalAccess.host: is empty, but with TLS, the certificate must name the host. Set a DNS name or an IP address that leads to the nodes
+{{- else if and .Values.tls.enabled (ne $access.protocol "SASL_PLAINTEXT") (not $access.host) (not .Values.tls.existingSecret) }}
+externalAccess.host: is empty, but with TLS, the certificate must name the host. Set a DNS name or an IP address that leads to the nodes, or provide a certificate for all nodes in tls.existingSecret
 [% endif %]
 {{- else if and (not $access.host) (hasKey (.Values.env | default dict) "[= nodeIp =]") }}
 env.[= nodeIp =]: is set by the chart, because externalAccess.host is empty. Remove it

@@ -38,6 +38,13 @@ Added containers can also mount the volumes `config` and `data`, with `readOnly:
 {{- join " " $all }}
 {{- end }}
 
+[% if helm.isValue("serviceAccount.name") %]
+{{- /* The name of the brokers' ServiceAccount. */}}
+{{- define "[= prefix =].serviceAccount" -}}
+{{- .Values.serviceAccount.name | default (ternary ([= brokerSets[0].name =]) "default" .Values.serviceAccount.create) }}
+{{- end }}
+
+[% endif %]
 {{- /* Mounts as a pod spec has them, as JSON. */}}
 {{- define "[= prefix =].mounts" -}}
 {{- $all := list }}
@@ -228,7 +235,7 @@ Added containers can also mount the volumes `config` and `data`, with `readOnly:
 [% endif %]
 {{- include "[= prefix =].processProblems" (list [= pods.section =] "[= pods.path =]" $bytes) }}
 [% if pods.hasAdditions %]
-{{- $ports := list "replication" "replication-tls" "controller" "controller-tls" 9091 9191 9093 9193[% for port in pods.ports %][% if not port.isMetrics() %] "[= port.name() =]" [= port.number() =][% endif %][% endfor %] }}
+{{- $ports := list "replication" "replication-tls" "controller" "controller-tls" 9091 9191 9093 9193[% for port in pods.ports %][% if not port.isMetrics() %] "[= port.name() =]" [= listeners[0].port if hasTls and port.name() == "client" else port.number() =][% endif %][% endfor %] }}
 [% if metricsPort %]
 {{- if [= ".Values.metrics.enabled" if helm.isValue("metrics.enabled") else "true" =] }}{{ $ports = concat $ports (list "metrics" [= metricsPort =] 5555) }}{{ end }}
 [% endif %]
@@ -239,6 +246,15 @@ Added containers can also mount the volumes `config` and `data`, with `readOnly:
 [% endif %]
 {{- end }}
 [% endfor %]
+[% if helm.isValue("serviceAccount.name") %]
+{{- with .Values.serviceAccount }}
+{{- if and .create (regexMatch (printf "^(default|%s-(controller|zookeeper|topics|certs|test-clients))$" $name) .name) }}
+serviceAccount.name: {{ .name }} is the name of another ServiceAccount. Use a different name, or set serviceAccount.create to false
+{{- else if and .annotations (not .create) }}
+serviceAccount.annotations: have no effect, because the chart does not create the ServiceAccount. Remove them, or set serviceAccount.create to true
+{{- end }}
+{{- end }}
+[% endif %]
 {{- if and .Values.jvmOptions (hasKey (.Values.env | default dict) "KAFKA_OPTS") }}
 env.KAFKA_OPTS: has no effect next to jvmOptions. Move its options to jvmOptions
 {{- end }}

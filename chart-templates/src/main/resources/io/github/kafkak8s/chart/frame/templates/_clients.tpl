@@ -74,6 +74,8 @@ of values; the root.
 {{- $instead = printf "Keep %stls.enabled at %t until you can change the settings of all clients" $.values $old.acls }}
 {{- else if and $other (ne (regexFind " .*" $port) (regexFind " .*" $other)) }}
 {{- $instead = printf "Keep %s%s.protocol at%s until you can change the settings of all clients" $.values (ternary "externalAccess" "listeners.client" (eq $listener "external")) (regexFind " .*" $port) }}
+{{- else if and $other (eq $listener "client") }}
+{{- $instead = printf "Keep %slisteners.client.port at %s until you can change the settings of all clients" $.values (regexFind "^[0-9]+" $port) }}
 {{- end }}
 [% endif %]
 {{- $says = append $says (printf "listener %s would change from %s to %s, so its clients would be cut off. %s" $listener $port ($other | default "no listener") $instead) }}

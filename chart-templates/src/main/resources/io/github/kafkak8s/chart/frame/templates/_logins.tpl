@@ -34,7 +34,7 @@
 {{- define "[= prefix =].servers" -}}
 {{- $listener := last . }}
 {{- with $root := first . }}
-{{- $servers := printf "%s.%s.svc:[= listeners[0].port =]" ([= bootstrapName =]) .Release.Namespace | list }}
+{{- $servers := printf "%s.%s.svc:%d" ([= bootstrapName =]) .Release.Namespace [= listeners[0].port =] | list }}
 [% if hasExternal %]
 {{- $access := .Values.externalAccess }}
 {{- if eq $listener "client" }}
@@ -54,6 +54,13 @@
 {{- /* What is wrong with the protocols and the PLAIN users, each problem in a line. Argument: the root. */}}
 {{- define "[= prefix =].loginProblems" -}}
 {{- $client := .Values.listeners.client }}
+{{- $taken := list[% for port in takenPorts %] [= port =][% endfor %] }}
+[% if metricsPort %]
+{{- if [= ".Values.metrics.enabled" if helm.isValue("metrics.enabled") else "true" =] }}{{ $taken = append $taken [= metricsPort =] }}{{ end }}
+[% endif %]
+{{- if has (int $client.port) $taken }}
+listeners.client.port: {{ int $client.port }} is reserved for another purpose in the pods. Use a different port, such as 9092
+{{- end }}
 {{- if not .Values.tls.enabled }}
 {{- if has $client.protocol (list "SASL_PLAINTEXT" "SASL_SSL" "SSL") }}
 listeners.client.protocol: {{ $client.protocol }} needs tls.enabled, with which the brokers log in to each other. Add tls: {enabled: true, generated: true}, and list your clients in users{{ if eq $client.protocol "SASL_PLAINTEXT" }}. These clients still need no TLS, but also set listeners.client.acceptOpen to true{{ end }}

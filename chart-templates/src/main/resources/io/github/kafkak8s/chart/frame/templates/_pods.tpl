@@ -43,7 +43,15 @@ logConfiguration: has no log4j.rootLogger. Kafka [= cluster.version().line() =] 
 {{- $pattern := `[= logs.file =]` }}
 {{- range regexFindAll $pattern (regexReplaceAll `[= logs.prose =]` . "") -1 }}
 {{- $file := regexReplaceAll $pattern . "${1}" }}
-{{- if not (and[% for folders in logs.writable %] (or[% for folder in folders %] (hasPrefix "[= folder =]" $file)[% endfor %])[% endfor %]) }}
+[% if helm.isValue("extraVolumeMounts") %]
+{{- $isMounted := true }}
+{{- range $section := list $values[% if helm.isSwitch("controller.enabled") %] (ternary $values.controller $values $values.controller.enabled)[% elif layout.controllers().isPresent() %] $values.controller[% endif %] }}
+{{- $isThere := false }}
+{{- range .extraVolumeMounts }}{{ $isThere = or $isThere (and (not .readOnly) (hasPrefix (print .mountPath "/") $file)) }}{{ end }}
+{{- $isMounted = and $isMounted $isThere }}
+{{- end }}
+[% endif %]
+{{- if not [= "(or $isMounted " if helm.isValue("extraVolumeMounts") else "" =](and[% for folders in logs.writable %] (or[% for folder in folders %] (hasPrefix "[= folder =]" $file)[% endfor %])[% endfor %])[= ")" if helm.isValue("extraVolumeMounts") else "" =] }}
 logConfiguration: writes the file {{ $file }}, which is not on a writable volume. The root file system is read-only, and a full temporary folder evicts the pod. Use a console appender
 {{- end }}
 {{- end }}

@@ -35,7 +35,7 @@
   "[= needed =]" (list[% for path in paths %] "[= path =]"[% endfor %])
 [% endfor %]
 }}
-{{- if has (include "[= prefix =].valueAt" (list $ $switch)) (list "false" `""`) }}
+{{- if has (include "[= prefix =].valueAt" (list $ $switch)) (list "false" `""` "[]") }}
 {{- range $path := $paths }}
 {{- if ne (include "[= prefix =].valueAt" (list $ $path)) (get $defaults $path | toJson) }}
 [% if helm.isSwitch("controller.enabled") %]

@@ -1,0 +1,98 @@
+package io.github.kafkak8s.chart;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import org.junit.jupiter.params.ParameterizedTest;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.io.TempDir;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+
+/** What the ready-made chart says about logins, added containers, names and zones. {@link ParityTest} compares what it renders. */
+class ExtraValuesTest {
+    private static final Pattern EXAMPLE = Pattern.compile("(?s)```yaml\n(.*?)```");
+
+    @TempDir
+    static Path folder;
+
+    private static ChartFolder chart;
+
+    @BeforeAll
+    static void writeChart() throws IOException {
+        chart = ChartFolder.of("ready-chart", folder);
+    }
+
+    private static HelmRun.Outcome render(String values) throws IOException {
+        return chart.render("kafka", "kafka", "{" + values.replace("TLS", "tls: {enabled: true, generated: true}")
+                .replace("SMALL", "name: a, image: 'a:1', resources: {limits: {memory: 64Mi}}") + "}");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            listeners: {client: {protocol: SASL_PLAINTEXT}} | Add tls: {enabled: true, generated: true}, and list your clients in users
+            TLS, listeners: {client: {protocol: SASL_PLAINTEXT}} | anyone who captures the traffic can read records
+            TLS, listeners: {client: {protocol: PLAINTEXT}} | anyone who reaches the port can read, write and delete all records
+            TLS, listeners: {client: {protocol: SSL}}, companions: {kafkaExporter: {enabled: true}} | companions.kafkaExporter.enabled: needs a password
+            TLS, externalAccess: {enabled: true, domain: a.com, protocol: SASL_PLAINTEXT} | set externalAccess.acceptOpen to true
+            TLS, plainUsers: {names: [a]} | plainUsers.existingSecret: is empty
+            TLS, plainUsers: {existingSecret: a} | plainUsers.existingSecret: has no effect without plainUsers.names
+            TLS, listeners: {client: {protocol: SSL}}, plainUsers: {names: [a], existingSecret: a} | no listener accepts passwords
+            TLS, users: [{name: a, fullAccess: true, owns: [a]}] | users[a].fullAccess: includes all other permissions
+            TLS, users: [{name: a, fullAccess: true, external: true}] | users[a].external: needs a listener for clients outside
+            TLS, users: [{name: a, fullAccess: true, subject: CN=a}] | users[a].subject: has no effect
+            TLS, listeners: {client: {protocol: SSL}}, users: [{name: a, owns: [a], subject: "CN=kafka,OU=kafka"}] | is already the subject of another user or of the cluster
+            listeners: {client: {port: 9093}} | listeners.client.port: 9093 is reserved
+            service: {name: kafka-broker-headless} | service.name: kafka-broker-headless is reserved
+            serviceAccount: {name: kafka-topics} | is the name of another ServiceAccount
+            companions: {kafbatUi: {enabled: true}} | companions.kafbatUi.loginSecret: is empty
+            extraVolumes: [{name: a, emptyDir: {}}] | extraVolumes[a].emptyDir: has no sizeLimit
+            extraVolumes: [{name: a}] | extraVolumes[a]: needs exactly one source
+            extraVolumes: [{name: a, secret: {secretName: a}}] | extraVolumes[a]: is not mounted by any container
+            extraVolumeMounts: [{name: a, mountPath: /opt/kafka/libs}] | /opt/kafka/libs collides with /opt/kafka
+            sidecars: [{name: a, image: busybox}] | sidecars[a].image: busybox can change between two pods
+            sidecars: [{name: a, image: "a:1"}] | sidecars[a].resources.limits.memory: is missing
+            sidecars: [{SMALL, ports: [{name: a, containerPort: 9092}]}] | a or 9092 belongs to another port
+            sidecars: [{SMALL, args: [--password, abc]}] | sidecars[a].command: looks like a secret
+            sidecars: [{SMALL, securityContext: {privileged: true}}] | as the Pod Security Standard restricted requires
+            sidecars: [{SMALL}], initContainers: [{SMALL}] | sidecars[a]: has the name of another container
+            controller: {sidecars: [{SMALL}]} | For the pods that store records, use sidecars instead
+            jvmOptions: [-Xmx1g] | jvmOptions: -Xmx1g conflicts with the options that the chart sets
+            jvmOptions: ["-Da=$(id)"] | one option without spaces, quotes or $
+            storage: {persistent: false}, resources: {limits: {ephemeral-storage: 1Gi}} | Use at least 1280Mi
+            openshift: true, podSecurityContext: {runAsUser: 1001} | podSecurityContext: has no effect with openshift
+            """)
+    void valuesThatCannotWorkAreRefused(String values, String problem) throws IOException {
+        assertThat(render(values).refusal()).contains(problem);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            fullnameOverride: events, service: {name: events}, listeners: {client: {protocol: PLAINTEXT}} | bootstrap-service=events
+            service: {name: events}, TLS | events events.kafka events.kafka.svc events.kafka.svc.cluster.local
+            service: {name: events}, tls: {enabled: true, issuer: ca} | events.kafka.svc.cluster.local
+            clusterId: MkU3OEVBNTcwNTJENDM2Qk | --cluster-id MkU3OEVBNTcwNTJENDM2Qk
+            TLS, listeners: {client: {protocol: PLAINTEXT, acceptOpen: true}} | super.users=User:CN=kafka,OU=kafka;User:ANONYMOUS
+            TLS, users: [{name: a, fullAccess: true}] | full.access=true
+            rack: {enabled: true} | broker.rack=$zone
+            strictSpread: true, topologySpread: false | whenUnsatisfiable: DoNotSchedule
+            """)
+    void valuesHaveTheirEffect(String values, String text) throws IOException {
+        assertThat(render(values).yaml()).contains(text);
+    }
+
+    @Test
+    void theExamplesOfTheReadmeRender() throws IOException {
+        List<String> examples = EXAMPLE.matcher(ChartFolder.files("ready-chart").get("README.md")).results()
+                .map(example -> example.group(1))
+                .filter(example -> !example.startsWith("apiVersion"))
+                .toList();
+
+        assertThat(examples).hasSizeGreaterThan(6);
+        for (String example : examples) {
+            assertThat(chart.render("kafka", "kafka", example).refusal()).as(example).isEmpty();
+        }
+    }
+}
