@@ -53,6 +53,7 @@ class SmallClusterTest {
             ClientCertificate: certificateKey privateKeyKey secret
             ClientQuota: consumeRate mutationRate produceRate requestPercent
             Cmak: loginSecret
+            Combined: voters
             CompanionSettings: image peers
             ConfigMapKey: configMap key
             Dedicated: dynamic firstNodeId logFolder mountPath size
