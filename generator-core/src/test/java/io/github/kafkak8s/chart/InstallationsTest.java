@@ -1,5 +1,7 @@
 package io.github.kafkak8s.chart;
 
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.kafkak8s.chart.values.trees.Trees;
@@ -20,14 +22,15 @@ class InstallationsTest {
     @TempDir
     Path folder;
 
-    @Test
-    void theReadyMadeChartRendersTheirSettings() throws IOException {
+    @ParameterizedTest
+    @ValueSource(strings = {"installations.yaml", "once-missing.yaml", "unseen.yaml"})
+    void theReadyMadeChartRendersTheirSettings(String file) throws IOException {
         ChartFolder chart = ChartFolder.of("ready-chart", folder);
         int said = 0;
         int otherwise = 0;
         int missing = 0;
 
-        for (Map<String, Object> installation : installations()) {
+        for (Map<String, Object> installation : installations(file)) {
             HelmRun.Outcome outcome = chart.render("kafka", "kafka", Yaml.write(installation.get("values")));
             assertThat(outcome.refusal()).as("%s", installation.get("name")).isEmpty();
             for (String kind : List.of("said", "otherwise")) {
@@ -42,11 +45,11 @@ class InstallationsTest {
         }
 
         System.out.println(
-                "installations: " + said + " settings said, " + otherwise + " in another way, " + missing + " missing");
+                file + ": " + said + " settings said, " + otherwise + " in another way, " + missing + " missing");
     }
 
-    private static List<Map<String, Object>> installations() throws IOException {
-        try (InputStream file = InstallationsTest.class.getResourceAsStream("/other-charts/installations.yaml")) {
+    private static List<Map<String, Object>> installations(String name) throws IOException {
+        try (InputStream file = InstallationsTest.class.getResourceAsStream("/other-charts/" + name)) {
             return Trees.maps(Yaml.readAll(new String(file.readAllBytes(), StandardCharsets.UTF_8))
                     .get(0));
         }

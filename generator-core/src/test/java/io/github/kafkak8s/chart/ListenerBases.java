@@ -35,7 +35,19 @@ public final class ListenerBases {
                 Map.entry("taken-over-jaas", takenOverWithJaas()),
                 Map.entry("taken-over-zookeeper", takenOverWithZooKeeper()),
                 Map.entry("tokens", tokens()),
-                Map.entry("without-dns", withoutDns()));
+                Map.entry("without-dns", withoutDns()),
+                Map.entry("without-tls", withoutTls()));
+    }
+
+    /** TLS only for clients outside. */
+    public static KafkaCluster withoutTls() {
+        return KafkaCluster.named("closed")
+                .security(s -> s.certificates(Certificates.generated()))
+                .listeners(
+                        Listener.scramWithoutTls("client", 9092).plainUsers(PlainUsers.inSecret("plain", "old")),
+                        Listener.plaintext("open", 9095).acceptOpen(),
+                        Listener.scram("public", 9096).access(Access.addresses("k{id}.example.com:9096")))
+                .applications(Application.named("admin").fullAccess());
     }
 
     /** TLS without cert-manager, also for clients outside. */

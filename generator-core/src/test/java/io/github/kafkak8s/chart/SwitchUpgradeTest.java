@@ -85,6 +85,25 @@ class SwitchUpgradeTest {
                 .contains("defaults: " + reset);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            service.name: events | service.name: other | the Service events would be deleted
+            logLevel: WARN | service.name: events | the Service kafka-bootstrap would be deleted
+            logLevel: WARN | clusterId: MkU3OEVBNTcwNTJENDM2Qk | cluster-id:kafka
+            logLevel: WARN | podSecurityContext.runAsUser: 1001 | its files belong to the user 1000
+            logLevel: WARN | listeners.client.port: 29092 | Keep listeners.client.port at 9092
+            TLS | TLS, listeners.client.protocol: SASL_PLAINTEXT | Keep listeners.client.protocol at SASL_SSL
+            TLS, plainUsers.names: [a, b], plainUsers.existingSecret: p | TLS, plainUsers.names: [a], plainUsers.existingSecret: p | with PLAIN as b would be cut off. Keep these users in plainUsers.names
+            """)
+    void valuesThatHarmRunningClustersAreRefused(String before, String after, String problem) throws IOException {
+        assertThat(problems(before.replace("TLS", TLS), after.replace("TLS", TLS))).anyMatch(one -> one.contains(problem));
+    }
+
+    @Test
+    void racksAndAnotherOwnerOfTheVolumesPass() throws IOException {
+        assertThat(problems("logLevel: WARN", "rack.enabled: true, podSecurityContext.runAsUser: 1001, podSecurityContext.fsGroup: 1001")).isEmpty();
+    }
+
     @Test
     void theQuestionPrecedesProblemsOfValues() throws IOException {
         assertThat(problems(TLS, "tls.issuer: other")).first().asString().startsWith(QUESTION);

@@ -1,5 +1,6 @@
 package io.github.kafkak8s.check;
 
+import org.junit.jupiter.api.Test;
 import static io.github.kafkak8s.check.TestClusters.brokers;
 import static io.github.kafkak8s.check.TestClusters.kraft;
 import static io.github.kafkak8s.check.TestClusters.problems;
@@ -145,5 +146,12 @@ class NameRulesTest {
                 arguments(
                         brokers(b -> b.annotation("checksum/start.sh", "x")),
                         "brokers.annotation[checksum/start.sh]: " + owned));
+    }
+
+    @Test
+    void aServiceAccountHasOneOwner() {
+        assertThat(TestClusters.problems(TestClusters.brokers(b -> b.existingServiceAccount("default")))).isEmpty();
+        assertThat(TestClusters.problems(TestClusters.brokers(b -> b.serviceAccountName("orders-topics")))).contains("brokers.serviceAccountName: \"orders-topics\" is the name of another ServiceAccount.");
+        assertThat(TestClusters.problems(TestClusters.brokers(b -> b.existingServiceAccount("a").serviceAccountAnnotation("a", "b")))).contains("serviceAccountAnnotation(…) has no effect");
     }
 }

@@ -119,4 +119,18 @@ class ListItemsTest {
                         - b
                         """);
     }
+
+    @Test
+    void aCollectionBetweenOtherItems() {
+        String template = template(
+                toy -> {
+                    List<Object> all = items("first", toy.on() ? "second" : null);
+                    all.addAll((List<?>) toy.fields().get("rules"));
+                    all.add("last");
+                    return all;
+                },
+                Toys.ON, Toys.RULES);
+
+        assertThat(template).containsSubsequence("- first", "- second", "{{- end }}", "{{- with .Values.rules }}{{ toYaml .", "- last");
+    }
 }

@@ -1,5 +1,8 @@
 package io.github.kafkak8s.check.pods;
 
+import io.github.kafkak8s.check.TestClusters;
+import io.github.kafkak8s.model.pod.PodVolume;
+import org.junit.jupiter.api.Test;
 import static io.github.kafkak8s.check.TestClusters.brokers;
 import static io.github.kafkak8s.check.TestClusters.kraft;
 import static io.github.kafkak8s.check.TestClusters.problems;
@@ -129,5 +132,16 @@ class ResourceRulesTest {
                         kraft().metrics(sidecar.resources(
                                 Resources.of(Cpu.cores(1), GI).cpuLimit(Cpu.millis(1)))),
                         "metrics.resources.cpuLimit: 1m is less than the request of 1. Use at least 1."));
+    }
+
+    @Test
+    void ephemeralStorageHoldsTheVolumes() {
+        Resources small = Resources.of(Cpu.cores(1), Size.gibibytes(4)).ephemeralStorageLimit(Size.gibibytes(1));
+
+        assertThat(TestClusters.problems(TestClusters.brokers(b -> b.resources(small)))).isEmpty();
+        assertThat(TestClusters.problems(TestClusters.brokers(b -> b.resources(small.ephemeralStorage(Size.gibibytes(2))))))
+                .isEqualTo("brokers.resources.ephemeralStorageLimit: 1Gi is less than the request of 2Gi. Use at least 2Gi.");
+        assertThat(TestClusters.problems(TestClusters.brokers(b -> b.resources(small).volume(PodVolume.emptyDir("a", Size.gibibytes(1))).mount("a", "/a"))))
+                .contains("so Kubernetes could evict the pod. Use at least 1280Mi.");
     }
 }
