@@ -39,7 +39,11 @@ public record PodSettings(
     }
 
     /** Custom names for the StatefulSet, its headless Service, and the ServiceAccount, which may already exist. */
-    public record Names(Optional<String> statefulSet, Optional<String> service, Optional<String> serviceAccount, boolean serviceAccountExists) {
+    public record Names(
+            Optional<String> statefulSet,
+            Optional<String> service,
+            Optional<String> serviceAccount,
+            boolean serviceAccountExists) {
         /** Names with the default ServiceAccount. */
         public Names(Optional<String> statefulSet, Optional<String> service) {
             this(statefulSet, service, Optional.empty(), false);
@@ -107,7 +111,8 @@ public record PodSettings(
     }
 
     PodSettings serviceAccount(String name, boolean exists) {
-        return names(Copy.with(Copy.withPresent(names, Names::serviceAccount, name), Names::serviceAccountExists, exists));
+        return names(
+                Copy.with(Copy.withPresent(names, Names::serviceAccount, name), Names::serviceAccountExists, exists));
     }
 
     PodSettings timing(Timing timing) {

@@ -1,12 +1,12 @@
 package io.github.kafkak8s.e2e;
 
-import java.util.Optional;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.client.dsl.PodResource;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /** A pod with Kafka's tools, which outlives the brokers. The NetworkPolicies take it for one of the cluster's own. */
@@ -79,12 +79,14 @@ final class KafkaClient {
 
     /** What {@link #tool} runs. */
     String command(String tool, String arguments) {
-        return commandWithoutLogin(tool, login.map(file -> "--command-config " + file + " ").orElse("") + arguments);
+        return commandWithoutLogin(
+                tool, login.map(file -> "--command-config " + file + " ").orElse("") + arguments);
     }
 
     /** The same for a tool that gets its settings in another way. */
     String commandWithoutLogin(String tool, String arguments) {
-        return "/opt/kafka/bin/" + tool + " --bootstrap-server " + server.orElseGet(cluster::bootstrap) + " " + arguments;
+        return "/opt/kafka/bin/" + tool + " --bootstrap-server " + server.orElseGet(cluster::bootstrap) + " "
+                + arguments;
     }
 
     /** A client in the same pod, whose tools connect to another address, with the settings in a file of the pod. */

@@ -8,7 +8,6 @@ import io.github.kafkak8s.chart.values.ChartValue;
 import io.github.kafkak8s.chart.values.ChartValues;
 import io.github.kafkak8s.chart.values.KnownValues;
 import io.github.kafkak8s.chart.values.ValuesSchema;
-import io.github.kafkak8s.config.ProgramJar;
 import io.github.kafkak8s.model.KafkaCluster;
 import io.github.kafkak8s.resources.ResourceSet;
 import java.util.List;
@@ -37,12 +36,7 @@ public final class Chart {
         files.putAll(new ChartFrame(cluster, info, values, bodies).files());
         files.replaceAll((path, text) ->
                 path.startsWith("templates/") ? StrictFunctions.in(text, ChartValues.prefix(cluster)) : text);
-        for (ProgramJar program : ProgramJar.values()) {
-            String file = ChartDocuments.file(program);
-            if (bodies.values().stream().anyMatch(body -> body.contains(file))) {
-                files.put(file, program.base64());
-            }
-        }
+        files.putAll(ProgramsChart.files(bodies.values()));
         files.putAll(ValuesSchema.files(values));
         files.put(KnownValues.FILE, new KnownValues(values).text(cluster, new Switches(cluster).fixedValues()));
         return files;

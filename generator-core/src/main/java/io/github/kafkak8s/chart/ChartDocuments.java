@@ -244,7 +244,7 @@ final class ChartDocuments {
         if (((Map<?, ?>) tree).get("binaryData") instanceof Map<?, ?> files) {
             Stream.of(ProgramJar.values())
                     .filter(program -> program.base64().equals(files.get(program.file())))
-                    .forEach(program -> put(files, program.file(), content(file(program))));
+                    .forEach(program -> put(files, program.file(), ProgramsChart.content(program)));
         }
         if (offersUsers && object instanceof Role && Credentials.isOfApplication(object)) {
             // The range around it knows only the name and the namespace of each user.
@@ -256,17 +256,6 @@ final class ChartDocuments {
             put(metadata, "name", job(Provisioners.isMover(object) ? "replicas" : component));
         }
         return tree;
-    }
-
-    /** Helm takes a missing file for an empty one, and pods would start without their program. */
-    private static Raw content(String file) {
-        return new Raw("{{ $.Files.Get \"" + file + "\" | required \"" + file
-                + " is missing. Copy the whole folder of the chart, and let no .helmignore leave this file out\" }}");
-    }
-
-    /** The file of a chart with a program that a ConfigMap has: text, as Helm renders no other. */
-    static String file(ProgramJar program) {
-        return "files/" + program.file() + ".base64";
     }
 
     private void managedByHelm(Object tree) {

@@ -99,7 +99,11 @@ final class DerivedValues {
             row("clusterId", "$", Type.TEXT, Names::clusterId);
         }
         if (helm.isValue("service.name")) {
-            rows.add(new Derived<>("include \"" + prefix + ".bootstrap\" $", "name of the bootstrap Service", Type.LABEL, Names::bootstrapService));
+            rows.add(new Derived<>(
+                    "include \"" + prefix + ".bootstrap\" $",
+                    "name of the bootstrap Service",
+                    Type.LABEL,
+                    Names::bootstrapService));
         }
         if (layout.hasAcls()) {
             row(

@@ -24,7 +24,8 @@ public final class Grammar {
     /** A key of a ConfigMap or Secret, which becomes the name of a file. It is not {@code .}, and does not start with {@code ..}. */
     public static final String DATA_KEY = "([A-Za-z0-9_-][A-Za-z0-9._-]{0,252}|\\.[A-Za-z0-9_-][A-Za-z0-9._-]{0,251})";
 
-    private static final String ATTRIBUTE = "(CN|OU|O|L|ST|C|DC|UID|STREET)=[A-Za-z0-9*._@-]([A-Za-z0-9 *._@-]*[A-Za-z0-9*._@-])?";
+    private static final String ATTRIBUTE =
+            "(CN|OU|O|L|ST|C|DC|UID|STREET)=[A-Za-z0-9*._@-]([A-Za-z0-9 *._@-]*[A-Za-z0-9*._@-])?";
 
     /** A certificate subject that needs no escapes. */
     public static final String SUBJECT = ATTRIBUTE + "(," + ATTRIBUTE + ")*";

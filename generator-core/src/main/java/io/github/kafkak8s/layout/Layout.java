@@ -239,7 +239,9 @@ public final class Layout {
     public boolean exemptsAnonymous() {
         return hasAcls()
                 && clientListeners().stream()
-                        .anyMatch(listener -> listener.protocol() == SecurityProtocol.PLAINTEXT && listener.openAccepted() && !listener.isOutside());
+                        .anyMatch(listener -> listener.protocol() == SecurityProtocol.PLAINTEXT
+                                && listener.openAccepted()
+                                && !listener.isOutside());
     }
 
     /** Whether ACLs deny every request of a client that does not log in. */

@@ -36,9 +36,9 @@ public final class PodNames {
     public static final String IMAGE_VOLUMES = "image-volumes";
 
     /** The names of the generator's containers. */
- public static final Set<String> CONTAINERS = Set.of(KAFKA, ZOOKEEPER, JMX_EXPORTER, COPY_JMX_EXPORTER, ZONE);
+    public static final Set<String> CONTAINERS = Set.of(KAFKA, ZOOKEEPER, JMX_EXPORTER, COPY_JMX_EXPORTER, ZONE);
     /** Matches the names of the generator's volumes. */
- public static final Pattern VOLUMES = Pattern.compile(String.join(
+    public static final Pattern VOLUMES = Pattern.compile(String.join(
             "|",
             CONFIG,
             DATA,

@@ -160,9 +160,9 @@ final class TopicPage {
 
     private static String rights(Login login) {
         if (login.application().hasFullAccess()) {
- return "full access";
- }
- List<String> rights = new ArrayList<>();
+            return "full access";
+        }
+        List<String> rights = new ArrayList<>();
         for (Use use : Use.values()) {
             if (!login.application().uses(use).isEmpty()) {
                 rights.add(MAY.get(use) + " `"

@@ -38,8 +38,8 @@ public final class ClusterResources {
             objects.addAll(PersistentVolumes.of(podSet));
             objects.addAll(PersistentVolumeClaims.objects(podSet));
             if (podSet.createsServiceAccount()) {
- objects.add(ServiceAccounts.of(podSet));
- }
+                objects.add(ServiceAccounts.of(podSet));
+            }
             objects.add(ConfigMaps.of(podSet, files));
             objects.add(Services.headless(podSet));
             if (cluster.pods().disruptionBudgets() && podSet.pool().isEmpty()) {

@@ -1,6 +1,5 @@
 package io.github.kafkak8s.chart;
 
-import java.util.Set;
 import io.github.kafkak8s.chart.discovery.Lens;
 import io.github.kafkak8s.chart.switches.OfferedValues;
 import io.github.kafkak8s.chart.template.Type;
@@ -11,6 +10,7 @@ import io.github.kafkak8s.model.Namespace;
 import io.github.kafkak8s.yaml.Yaml;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -82,16 +82,18 @@ record Combination(
         }
         Object client = settings.getOrDefault("listeners.client.protocol", "");
         boolean hasPasswords = !Set.of("SSL", "PLAINTEXT").contains(client)
-                || (settings.containsKey("externalAccess.enabled") && !"SSL".equals(settings.get("externalAccess.protocol")));
+                || (settings.containsKey("externalAccess.enabled")
+                        && !"SSL".equals(settings.get("externalAccess.protocol")));
         boolean conflicts = switch (value.path()) {
             case "listeners.client.protocol" -> !settings.containsKey("tls.enabled") && !client.equals("PLAINTEXT");
             case "companions.kafkaExporter.enabled", "companions.kafbatUi.enabled" -> client.equals("SSL");
             case "plainUsers.names" -> !hasPasswords;
             default -> value.path().startsWith("podSecurityContext.") && settings.containsKey("openshift");
         };
-        return !conflicts && value.needs()
-                .map(path -> settings.containsKey(path) && isAvailable(value(path)))
-                .orElse(true);
+        return !conflicts
+                && value.needs()
+                        .map(path -> settings.containsKey(path) && isAvailable(value(path)))
+                        .orElse(true);
     }
 
     Combination withoutIdle() {

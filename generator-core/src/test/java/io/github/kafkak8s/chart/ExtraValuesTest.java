@@ -1,15 +1,16 @@
 package io.github.kafkak8s.chart;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.util.List;
-import java.util.regex.Pattern;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.io.TempDir;
+
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What the ready-made chart says about logins, added containers, names and zones. {@link ParityTest} compares what it renders. */
 class ExtraValuesTest {
@@ -26,8 +27,13 @@ class ExtraValuesTest {
     }
 
     private static HelmRun.Outcome render(String values) throws IOException {
-        return chart.render("kafka", "kafka", "{" + values.replace("TLS", "tls: {enabled: true, generated: true}")
-                .replace("SMALL", "name: a, image: 'a:1', resources: {limits: {memory: 64Mi}}") + "}");
+        return chart.render(
+                "kafka",
+                "kafka",
+                "{"
+                        + values.replace("TLS", "tls: {enabled: true, generated: true}")
+                                .replace("SMALL", "name: a, image: 'a:1', resources: {limits: {memory: 64Mi}}")
+                        + "}");
     }
 
     @ParameterizedTest
@@ -85,14 +91,17 @@ class ExtraValuesTest {
 
     @Test
     void theExamplesOfTheReadmeRender() throws IOException {
-        List<String> examples = EXAMPLE.matcher(ChartFolder.files("ready-chart").get("README.md")).results()
+        List<String> examples = EXAMPLE.matcher(ChartFolder.files("ready-chart").get("README.md"))
+                .results()
                 .map(example -> example.group(1))
                 .filter(example -> !example.startsWith("apiVersion"))
                 .toList();
 
         assertThat(examples).hasSizeGreaterThan(6);
         for (String example : examples) {
-            assertThat(chart.render("kafka", "kafka", example).refusal()).as(example).isEmpty();
+            assertThat(chart.render("kafka", "kafka", example).refusal())
+                    .as(example)
+                    .isEmpty();
         }
     }
 }

@@ -1,12 +1,11 @@
 package io.github.kafkak8s.chart;
 
-import java.util.stream.Collectors;
 import io.github.kafkak8s.chart.values.trees.Trees;
-import java.util.List;
 import io.github.kafkak8s.yaml.Yaml;
-import java.util.stream.Stream;
+import java.util.List;
 import java.util.Map;
-
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The {@link FreshSettings} of added containers, volumes and JVM options. */
 final class FreshExtras {

@@ -91,7 +91,8 @@ final class FreshSettings {
             case "name" -> List.of("", "no", "null", "e1", "kafka");
             case "names" -> List.of(List.of("a-b", "a.b", "a_b", "A"), List.of(), List.of("no", "1e3"));
             case "loginSecret" -> NAMES;
-            case "jvmOptions", "extraVolumes", "extraVolumeMounts", "initContainers", "sidecars" -> FreshExtras.of(value.key());
+            case "jvmOptions", "extraVolumes", "extraVolumeMounts", "initContainers", "sidecars" ->
+                FreshExtras.of(value.key());
             case "size" -> SIZES;
             case "finalizedVersion" -> List.of("", "3.9.0", "3.9.2", "");
             case "rebalancing" -> List.of("", "1Mi", "50Mi", "0.5G", "100000000", "");

@@ -146,7 +146,9 @@ class ParityTest {
                 if (random.nextInt(4) < share) {
                     Combination next = combination.with(value, FreshSettings.draw(value, random));
                     // With the many values of switches, hardly any draw would be valid as a whole.
-                    combination = next.base().chartSwitches().isEmpty() || SwitchPositions.isValid(next.withoutIdle()) ? next : combination;
+                    combination = next.base().chartSwitches().isEmpty() || SwitchPositions.isValid(next.withoutIdle())
+                            ? next
+                            : combination;
                 }
             }
             if (random.nextInt(4) < share) {

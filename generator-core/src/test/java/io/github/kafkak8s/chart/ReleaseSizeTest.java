@@ -39,7 +39,9 @@ class ReleaseSizeTest {
             externalAccess: {enabled: true, domain: kafka.example.com}
             networkPolicy: {egress: {enabled: true}}
             metrics: {enabled: true, podMonitor: {enabled: true}, prometheusRule: {enabled: true}, dashboard: {enabled: true}}
-            companions: {kafkaExporter: {enabled: true}}
+            companions: {kafkaExporter: {enabled: true}, kafbatUi: {enabled: true, loginSecret: ui}}
+            rack: {enabled: true}
+            strictSpread: true
             """;
 
     @TempDir
@@ -85,14 +87,16 @@ class ReleaseSizeTest {
     }
 
     /**
-     * Helm writes a release as JSON: the chart's files in Base64, except values.yaml, then the defaults, the user's values and the rendered
+     * Helm writes a release as JSON: the chart's files in Base64, except values.yaml and subcharts, then the defaults, the user's values and the rendered
      * objects. It compresses that text with gzip's highest level, and encodes the result in Base64.
      */
     private int releaseBytes(Map<String, String> chart, Map<String, Object> values) throws IOException {
         HelmRun.Outcome outcome = ChartFolder.of(chart, folder).withHooks().render("kafka", "kafka", Json.line(values));
         assertThat(outcome.refusal()).isEmpty();
         List<Object> release = new ArrayList<>();
-        chart.forEach((name, text) -> release.add(
+        Map<String, String> kept = new TreeMap<>(chart);
+        kept.keySet().removeIf(name -> name.startsWith("charts/"));
+        kept.forEach((name, text) -> release.add(
                 name.equals("values.yaml")
                         ? Yaml.readAll(text)
                         : Map.of("name", name, "data", Base64.getEncoder().encodeToString(text.getBytes(UTF_8)))));

@@ -19,7 +19,12 @@ final class SwitchPositions {
                     Map.of("tls.enabled", true, "tls.issuer", "ca", "users", users()),
                     Map.of("tls.enabled", true, "tls.generated", true),
                     Map.of("tls.enabled", true, "tls.existingSecret", "own", "tls.subject", "CN=own"),
-                    protocol("SASL_PLAINTEXT", "plainUsers.names", List.of("old-shop"), "plainUsers.existingSecret", "plain"),
+                    protocol(
+                            "SASL_PLAINTEXT",
+                            "plainUsers.names",
+                            List.of("old-shop"),
+                            "plainUsers.existingSecret",
+                            "plain"),
                     protocol("PLAINTEXT", "superUsers", List.of("ops"), "rebalancing", "1Mi"),
                     protocol("SSL", "superUsers", List.of("CN=ops"), "service.name", "events")),
             List.of(
@@ -34,7 +39,9 @@ final class SwitchPositions {
                     external("NodePort", "host", "192.0.2.1"),
                     external("Addresses", "addresses", List.of("a.example.org:1", "192.0.2.2:2", "[2001:db8::3]:3")),
                     outsideUser("SSL", external("NodePort", "host", "2001:db8::1")),
-                    outsideUser("SASL_PLAINTEXT", Map.of("externalAccess.enabled", true, "externalAccess.domain", "example.org"))),
+                    outsideUser(
+                            "SASL_PLAINTEXT",
+                            Map.of("externalAccess.enabled", true, "externalAccess.domain", "example.org"))),
             List.of(
                     Map.of(
                             "metrics.enabled",
@@ -49,7 +56,9 @@ final class SwitchPositions {
             List.of(Map.of("companions.kafkaExporter.enabled", true)),
             List.of(Map.of("companions.kafbatUi.enabled", true, "companions.kafbatUi.loginSecret", "ui")),
             List.of(Map.of("rack.enabled", true, "strictSpread", true)),
-            List.of(FreshExtras.together(""), together(List.of(Map.of("controller.enabled", true), FreshExtras.together("controller.")))),
+            List.of(
+                    FreshExtras.together(""),
+                    together(List.of(Map.of("controller.enabled", true), FreshExtras.together("controller.")))),
             List.of(Map.of("storage.persistent", false)),
             List.of(Map.of("openshift", true)));
 
@@ -60,12 +69,33 @@ final class SwitchPositions {
     }
 
     private static Map<String, Object> protocol(String word, String key, Object setting, String other, Object second) {
-        return Map.of("tls.enabled", true, "tls.generated", true, "users", users(), "listeners.client.protocol", word, key, setting, other, second);
+        return Map.of(
+                "tls.enabled",
+                true,
+                "tls.generated",
+                true,
+                "users",
+                users(),
+                "listeners.client.protocol",
+                word,
+                key,
+                setting,
+                other,
+                second);
     }
 
     private static Map<String, Object> outsideUser(String protocol, Map<String, Object> access) {
-        return together(List.of(access, Map.of("tls.enabled", true, "tls.generated", true, "externalAccess.protocol", protocol,
-                "users", List.of(Map.of("name", "far", "fullAccess", true, "external", true)))));
+        return together(List.of(
+                access,
+                Map.of(
+                        "tls.enabled",
+                        true,
+                        "tls.generated",
+                        true,
+                        "externalAccess.protocol",
+                        protocol,
+                        "users",
+                        List.of(Map.of("name", "far", "fullAccess", true, "external", true)))));
     }
 
     private static Map<String, Object> external(String type, String key, Object address) {

@@ -96,12 +96,16 @@ class SwitchUpgradeTest {
             TLS, plainUsers.names: [a, b], plainUsers.existingSecret: p | TLS, plainUsers.names: [a], plainUsers.existingSecret: p | with PLAIN as b would be cut off. Keep these users in plainUsers.names
             """)
     void valuesThatHarmRunningClustersAreRefused(String before, String after, String problem) throws IOException {
-        assertThat(problems(before.replace("TLS", TLS), after.replace("TLS", TLS))).anyMatch(one -> one.contains(problem));
+        assertThat(problems(before.replace("TLS", TLS), after.replace("TLS", TLS)))
+                .anyMatch(one -> one.contains(problem));
     }
 
     @Test
     void racksAndAnotherOwnerOfTheVolumesPass() throws IOException {
-        assertThat(problems("logLevel: WARN", "rack.enabled: true, podSecurityContext.runAsUser: 1001, podSecurityContext.fsGroup: 1001")).isEmpty();
+        assertThat(problems(
+                        "logLevel: WARN",
+                        "rack.enabled: true, podSecurityContext.runAsUser: 1001, podSecurityContext.fsGroup: 1001"))
+                .isEmpty();
     }
 
     @Test

@@ -1,7 +1,5 @@
 package io.github.kafkak8s.chart;
 
-import java.util.stream.Collectors;
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -21,7 +19,9 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -86,10 +86,23 @@ class ValuesFileTest {
 
     @Test
     void theReadyMadeChartBeginsWithWhatMostPeopleSet() {
-        String head = ChartFolder.files("ready-chart").get("values.yaml").lines().limit(40).collect(Collectors.joining("\n"));
+        String head = ChartFolder.files("ready-chart")
+                .get("values.yaml")
+                .lines()
+                .limit(40)
+                .collect(Collectors.joining("\n"));
 
-        assertThat(List.of("replicaCount", "resources.limits.memory", "storage.size", "config", "topics", "users", "tls.enabled", "service.name"))
-                .allSatisfy(path -> assertThat(at(Yaml.readAll(head).get(0), path)).as(path).isNotNull());
+        assertThat(List.of(
+                        "replicaCount",
+                        "resources.limits.memory",
+                        "storage.size",
+                        "config",
+                        "topics",
+                        "users",
+                        "tls.enabled",
+                        "service.name"))
+                .allSatisfy(path ->
+                        assertThat(at(Yaml.readAll(head).get(0), path)).as(path).isNotNull());
         assertThat(head).contains("#  - {name: orders", "#  - {name: shop");
     }
 

@@ -1,6 +1,5 @@
 package io.github.kafkak8s.check;
 
-import org.junit.jupiter.api.Test;
 import static io.github.kafkak8s.check.TestClusters.brokers;
 import static io.github.kafkak8s.check.TestClusters.kraft;
 import static io.github.kafkak8s.check.TestClusters.problems;
@@ -16,6 +15,7 @@ import io.github.kafkak8s.model.ZooKeeper;
 import io.github.kafkak8s.model.companion.KafbatUi;
 import io.github.kafkak8s.model.provisioning.Topic;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -150,8 +150,12 @@ class NameRulesTest {
 
     @Test
     void aServiceAccountHasOneOwner() {
-        assertThat(TestClusters.problems(TestClusters.brokers(b -> b.existingServiceAccount("default")))).isEmpty();
-        assertThat(TestClusters.problems(TestClusters.brokers(b -> b.serviceAccountName("orders-topics")))).contains("brokers.serviceAccountName: \"orders-topics\" is the name of another ServiceAccount.");
-        assertThat(TestClusters.problems(TestClusters.brokers(b -> b.existingServiceAccount("a").serviceAccountAnnotation("a", "b")))).contains("serviceAccountAnnotation(…) has no effect");
+        assertThat(TestClusters.problems(TestClusters.brokers(b -> b.existingServiceAccount("default"))))
+                .isEmpty();
+        assertThat(TestClusters.problems(TestClusters.brokers(b -> b.serviceAccountName("orders-topics"))))
+                .contains("brokers.serviceAccountName: \"orders-topics\" is the name of another ServiceAccount.");
+        assertThat(TestClusters.problems(
+                        TestClusters.brokers(b -> b.existingServiceAccount("a").serviceAccountAnnotation("a", "b"))))
+                .contains("serviceAccountAnnotation(…) has no effect");
     }
 }

@@ -72,7 +72,10 @@ final class Acls {
         if (application.is("full.access")) {
             acls.add(allow(application.get("user"), CLUSTER, AclOperation.ALL));
             for (ResourceType type : List.of(ResourceType.TOPIC, ResourceType.GROUP, ResourceType.TRANSACTIONAL_ID)) {
-                acls.add(allow(application.get("user"), new ResourcePattern(type, ALL, PatternType.LITERAL), AclOperation.ALL));
+                acls.add(allow(
+                        application.get("user"),
+                        new ResourcePattern(type, ALL, PatternType.LITERAL),
+                        AclOperation.ALL));
             }
         }
         if (application.list("describes").contains(ALL)) {

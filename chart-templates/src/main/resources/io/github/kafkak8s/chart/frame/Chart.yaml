@@ -7,6 +7,10 @@ version: [= info.version() =]
 # Version of Kafka.
 appVersion: "[= cluster.version() =]"
 kubeVersion: ">=[= cluster.kubernetes() =].0-0"
+# Part of this folder: there is nothing to download.
+dependencies:
+- name: kafka-k8s-programs
+  version: 1.0.0
 keywords:
 - kafka
 [% if layout.isWithZooKeeper() %]

@@ -143,7 +143,12 @@ public record KafbatUi(CompanionSettings settings, String loginSecret, Optional<
                     ssl.keystore.key: ${KAFKA_TLS_KEY}
                     """.indent(6);
         };
-        return new TreeMap<>(Map.of(FILE, properties.isEmpty() ? text : text + "    properties:\n      security.protocol: " + cluster.protocol() + "\n" + properties));
+        return new TreeMap<>(Map.of(
+                FILE,
+                properties.isEmpty()
+                        ? text
+                        : text + "    properties:\n      security.protocol: " + cluster.protocol() + "\n"
+                                + properties));
     }
 
     @Override

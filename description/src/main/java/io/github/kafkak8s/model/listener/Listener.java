@@ -53,9 +53,30 @@ public record Listener(
 
     /** For programs that were compiled without {@code scramWithoutTlsAccepted}. */
     public Listener(
-            String name, int port, SecurityProtocol protocol, Access access, Optional<Peers> allowed, Optional<Certificates> certificates,
-            boolean openAccepted, Optional<Tokens> tokens, Optional<PlainUsers> plainUsers, boolean scramSha256Accepted, Optional<String> kafkaName) {
-        this(name, port, protocol, access, allowed, certificates, openAccepted, tokens, plainUsers, scramSha256Accepted, kafkaName, false);
+            String name,
+            int port,
+            SecurityProtocol protocol,
+            Access access,
+            Optional<Peers> allowed,
+            Optional<Certificates> certificates,
+            boolean openAccepted,
+            Optional<Tokens> tokens,
+            Optional<PlainUsers> plainUsers,
+            boolean scramSha256Accepted,
+            Optional<String> kafkaName) {
+        this(
+                name,
+                port,
+                protocol,
+                access,
+                allowed,
+                certificates,
+                openAccepted,
+                tokens,
+                plainUsers,
+                scramSha256Accepted,
+                kafkaName,
+                false);
     }
 
     /** For programs that were compiled without {@code plainUsers}. */

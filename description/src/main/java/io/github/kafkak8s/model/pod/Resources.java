@@ -15,7 +15,12 @@ import java.util.Optional;
  * @param ephemeralStorage {@code resources.requests.ephemeral-storage}, absent by default
  * @param ephemeralStorageLimit {@code resources.limits.ephemeral-storage}, absent by default
  */
-public record Resources(Cpu cpu, Size memory, Optional<Cpu> cpuLimit, Optional<Size> ephemeralStorage, Optional<Size> ephemeralStorageLimit) {
+public record Resources(
+        Cpu cpu,
+        Size memory,
+        Optional<Cpu> cpuLimit,
+        Optional<Size> ephemeralStorage,
+        Optional<Size> ephemeralStorageLimit) {
     /** Creates resources without ephemeral storage. */
     public Resources(Cpu cpu, Size memory, Optional<Cpu> cpuLimit) {
         this(cpu, memory, cpuLimit, Optional.empty(), Optional.empty());

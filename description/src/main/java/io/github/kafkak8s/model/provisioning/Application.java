@@ -78,8 +78,16 @@ public record Application(
     }
 
     /** Creates an application without full access. */
-    public Application(String name, Optional<String> listener, Map<Use, SortedSet<String>> uses, Optional<String> secret, Optional<String> passwordSecret,
-            Optional<String> subject, Optional<String> namespace, ClientQuota quota, Optional<OAuthClient> oauthClient) {
+    public Application(
+            String name,
+            Optional<String> listener,
+            Map<Use, SortedSet<String>> uses,
+            Optional<String> secret,
+            Optional<String> passwordSecret,
+            Optional<String> subject,
+            Optional<String> namespace,
+            ClientQuota quota,
+            Optional<OAuthClient> oauthClient) {
         this(name, listener, uses, secret, passwordSecret, subject, namespace, quota, oauthClient, false);
     }
 

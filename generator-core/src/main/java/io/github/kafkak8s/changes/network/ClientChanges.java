@@ -217,7 +217,8 @@ record ClientChanges(RunningCluster before, RunningSet was, RunningCluster after
             case "SASL_SSL" -> hasTokens(was, listener) ? "oauth" : "scram";
             case "SSL" -> "mutualTls";
             // An inherited listener offers SCRAM-SHA-256 first, or PLAIN.
- case "SASL_PLAINTEXT" -> logins(was, listener).indexOf("SCRAM-SHA-512") == 0 ? "scramWithoutTls" : "inherited";
+            case "SASL_PLAINTEXT" ->
+                logins(was, listener).indexOf("SCRAM-SHA-512") == 0 ? "scramWithoutTls" : "inherited";
             default -> "plaintext";
         };
         return "Listener." + factory + "(\"" + listener + "\", " + port.replaceFirst(" .*", "")

@@ -1,6 +1,5 @@
 package io.github.kafkak8s.chart.discovery;
 
-import java.util.function.UnaryOperator;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -11,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
 /** Which items of many lists are the same item: each gets an identity, unique within its list. */
@@ -135,7 +135,10 @@ final class Alignment {
         Set<String> repeated = new HashSet<>();
         for (List<Object> lines : texts) {
             Set<String> seen = new HashSet<>();
-            lines.stream().map(line -> part.apply(line.toString())).filter(one -> !seen.add(one)).forEach(repeated::add);
+            lines.stream()
+                    .map(line -> part.apply(line.toString()))
+                    .filter(one -> !seen.add(one))
+                    .forEach(repeated::add);
         }
         return repeated;
     }

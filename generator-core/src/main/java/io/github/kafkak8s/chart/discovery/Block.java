@@ -1,11 +1,11 @@
 package io.github.kafkak8s.chart.discovery;
 
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Optional;
-import java.util.List;
 import io.github.kafkak8s.chart.template.Expression;
 import io.github.kafkak8s.chart.template.Type;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
 
 /**
  * A collection whose elements stand unchanged between the other items of a list, or between the other lines of a text.

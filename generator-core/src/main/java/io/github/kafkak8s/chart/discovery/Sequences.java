@@ -1,6 +1,5 @@
 package io.github.kafkak8s.chart.discovery;
 
-import java.util.Collections;
 import io.github.kafkak8s.chart.template.Expression;
 import io.github.kafkak8s.chart.template.Point;
 import io.github.kafkak8s.chart.template.TemplateNode;
@@ -9,6 +8,7 @@ import io.github.kafkak8s.chart.template.Type;
 import io.github.kafkak8s.chart.template.Unexplained;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
@@ -152,7 +152,9 @@ final class Sequences {
         List<Member> members = new ArrayList<>(aligned(block.others(), names));
         List<List<Object>> none = Collections.nCopies(names.size(), List.of());
         members.add(
-                block.position(names).orElseThrow(() -> new Unexplained(List.of(path + " has " + block.expression() + " in different places"))),
+                block.position(names)
+                        .orElseThrow(() ->
+                                new Unexplained(List.of(path + " has " + block.expression() + " in different places"))),
                 block.expression().type() == Type.TREES
                         ? new TemplateNode.Verbatim(block.expression())
                         : repeated(block.expression(), block.items(), none));

@@ -83,7 +83,9 @@ public final class ChartFrame {
         this.described = new FrameContext(cluster, values).map();
         described.put("info", info);
         described.put("longestName", longestName(cluster));
-        described.put("valuesFile", ValuesFile.of(values, switches.sections(), !switches.names().isEmpty()));
+        described.put(
+                "valuesFile",
+                ValuesFile.of(values, switches.sections(), !switches.names().isEmpty()));
         described.put("table", ValuesFile.table(values));
         this.context =
                 cluster.chartSwitches().isEmpty() ? described : FrameSwitches.context(cluster, values, described);

@@ -1,6 +1,5 @@
 package io.github.kafkak8s.chart.frame;
 
-import io.github.kafkak8s.yaml.Json;
 import io.github.kafkak8s.chart.values.ChartValue;
 import io.github.kafkak8s.chart.values.ChartValues;
 import io.github.kafkak8s.chart.values.CompanionValues;
@@ -15,7 +14,6 @@ import io.github.kafkak8s.containers.CompanionPods;
 import io.github.kafkak8s.containers.MirrorPod;
 import io.github.kafkak8s.layout.DataVolume;
 import io.github.kafkak8s.layout.Layout;
-import io.github.kafkak8s.layout.Names;
 import io.github.kafkak8s.layout.PodSet;
 import io.github.kafkak8s.layout.Port;
 import io.github.kafkak8s.layout.Racks;
@@ -29,6 +27,7 @@ import io.github.kafkak8s.model.companion.Monitoring.Discovery;
 import io.github.kafkak8s.model.placement.Placement;
 import io.github.kafkak8s.model.pod.Additions;
 import io.github.kafkak8s.model.pod.KafkaScripts;
+import io.github.kafkak8s.yaml.Json;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -110,8 +109,11 @@ final class FrameContext {
         context.put(
                 "brokers", templated(layout.brokers().name(), layout.brokers().isNamed()));
         String bootstrap = "include \"" + prefix + ".bootstrap\" .";
-        new FrameListeners(layout, prefix, helm).putTo(context, cluster.networking().bootstrapService().orElse("{{ " + bootstrap + " }}"));
-        context.put("bootstrapName", cluster.networking().bootstrapService().map(Json::line).orElse(bootstrap));
+        new FrameListeners(layout, prefix, helm)
+                .putTo(context, cluster.networking().bootstrapService().orElse("{{ " + bootstrap + " }}"));
+        context.put(
+                "bootstrapName",
+                cluster.networking().bootstrapService().map(Json::line).orElse(bootstrap));
         new FrameTopics(layout, helm).putTo(context, this::expression);
     }
 

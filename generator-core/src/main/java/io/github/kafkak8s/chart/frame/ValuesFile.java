@@ -1,7 +1,5 @@
 package io.github.kafkak8s.chart.frame;
 
-import java.util.stream.Collectors;
-import java.util.Comparator;
 import io.github.kafkak8s.chart.values.ChartValue;
 import io.github.kafkak8s.model.SmallProfile;
 import io.github.kafkak8s.model.unit.Cpu;
@@ -9,19 +7,22 @@ import io.github.kafkak8s.model.unit.Size;
 import io.github.kafkak8s.yaml.Json;
 import io.github.kafkak8s.yaml.Yaml;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** The values as values.yaml, README.md and an example show them. */
 final class ValuesFile {
     private static final int WIDTH = 100;
 
     /** The values and sections that most people set. */
-    private static final List<String> COMMON = List.of("replicaCount", "resources", "storage", "config", "topics", "users", "tls", "service");
+    private static final List<String> COMMON =
+            List.of("replicaCount", "resources", "storage", "config", "topics", "users", "tls", "service");
 
     private static final Map<String, String> EXAMPLES = Map.of(
             "config", "log.retention.hours: 72",
@@ -38,7 +39,8 @@ final class ValuesFile {
     static List<String> of(List<ChartValue> values, Map<String, String> sections, boolean isLong) {
         List<String> common = isLong ? COMMON : List.of();
         List<ChartValue> all = new ArrayList<>(grouped(values, 0));
-        all.sort(Comparator.comparing(value -> common.contains(part(value, 0)) ? common.indexOf(part(value, 0)) : common.size()));
+        all.sort(Comparator.comparing(
+                value -> common.contains(part(value, 0)) ? common.indexOf(part(value, 0)) : common.size()));
         List<String> lines = new ArrayList<>();
         Set<String> open = new HashSet<>();
         for (ChartValue value : all) {
@@ -70,7 +72,8 @@ final class ValuesFile {
         return values.size() == 1
                 ? values
                 : values.stream()
-                        .collect(Collectors.groupingBy(value -> part(value, depth), LinkedHashMap::new, Collectors.toList()))
+                        .collect(Collectors.groupingBy(
+                                value -> part(value, depth), LinkedHashMap::new, Collectors.toList()))
                         .values()
                         .stream()
                         .flatMap(section -> grouped(section, depth + 1).stream())

@@ -1,6 +1,5 @@
 package io.github.kafkak8s.chart.switches;
 
-import io.github.kafkak8s.chart.values.trees.Users;
 import io.github.kafkak8s.chart.discovery.Derived.Use;
 import io.github.kafkak8s.chart.template.Type;
 import io.github.kafkak8s.chart.values.ListenerValues;
@@ -8,6 +7,7 @@ import io.github.kafkak8s.chart.values.Rows;
 import io.github.kafkak8s.chart.values.SecurityValues;
 import io.github.kafkak8s.chart.values.schema.Schemas;
 import io.github.kafkak8s.chart.values.trees.Trees;
+import io.github.kafkak8s.chart.values.trees.Users;
 import io.github.kafkak8s.check.Grammar;
 import io.github.kafkak8s.check.network.ListenerRules;
 import io.github.kafkak8s.layout.Layout;
@@ -102,9 +102,14 @@ final class ExternalAccessSwitch implements Switch {
                         "LoadBalancer",
                         ListenerValues.access(EXTERNAL, Access.class, (before, type) -> TYPES.get(type)));
         if (all.has(TlsSwitch.ENABLED)) {
-            LoginValues.protocol(rows.needing(TlsSwitch.ENABLED), EXTERNAL,
+            LoginValues.protocol(
+                    rows.needing(TlsSwitch.ENABLED),
+                    EXTERNAL,
                     "Protocol of the listener. Empty means SASL_SSL with tls.enabled, else PLAINTEXT. With tls.enabled, also choose from SSL (client certificates)"
-                            + " and SASL_PLAINTEXT (passwords without TLS).", "SSL", "SASL_PLAINTEXT", "SASL_SSL");
+                            + " and SASL_PLAINTEXT (passwords without TLS).",
+                    "SSL",
+                    "SASL_PLAINTEXT",
+                    "SASL_SSL");
         }
         rows.at("acceptOpen", "access from outside without TLS")
                 .doc(

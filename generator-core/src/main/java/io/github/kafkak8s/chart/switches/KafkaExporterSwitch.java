@@ -3,8 +3,6 @@ package io.github.kafkak8s.chart.switches;
 import io.github.kafkak8s.chart.values.Rows;
 import io.github.kafkak8s.model.KafkaCluster;
 import io.github.kafkak8s.model.companion.KafkaExporter;
-import io.github.kafkak8s.records.Copy;
-import io.github.kafkak8s.rewrite.RegistryMirror;
 import java.util.List;
 
 /** {@code companions.kafkaExporter.enabled}: the companion that exports the lag of consumer groups. */

@@ -33,9 +33,9 @@ public final class Switches {
             case METRICS -> new MetricsSwitch();
             case KAFKA_EXPORTER -> new KafkaExporterSwitch();
             case EMPTY_DIR -> new EmptyDirSwitch();
- case POD_EXTRAS -> new PodExtrasSwitch();
- case ZONES -> new ZonesSwitch(described);
- case KAFBAT_UI -> new KafbatUiSwitch();
+            case POD_EXTRAS -> new PodExtrasSwitch();
+            case ZONES -> new ZonesSwitch(described);
+            case KAFBAT_UI -> new KafbatUiSwitch();
         };
     }
 

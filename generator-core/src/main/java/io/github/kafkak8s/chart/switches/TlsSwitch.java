@@ -1,22 +1,20 @@
 package io.github.kafkak8s.chart.switches;
 
-import io.github.kafkak8s.check.network.ListenerRules;
-import java.util.TreeSet;
-import io.github.kafkak8s.model.companion.ClusterAccess;
-import io.github.kafkak8s.check.Grammar;
 import io.github.kafkak8s.chart.discovery.Derived.Use;
 import io.github.kafkak8s.chart.template.Type;
 import io.github.kafkak8s.chart.values.ListenerValues;
 import io.github.kafkak8s.chart.values.Rows;
-import io.github.kafkak8s.chart.values.SecurityValues;
 import io.github.kafkak8s.chart.values.schema.Schemas;
 import io.github.kafkak8s.chart.values.trees.Users;
+import io.github.kafkak8s.check.Grammar;
+import io.github.kafkak8s.check.network.ListenerRules;
 import io.github.kafkak8s.check.provisioning.ApplicationRules;
 import io.github.kafkak8s.check.settings.SecurityKeys;
 import io.github.kafkak8s.config.security.TlsConfig;
 import io.github.kafkak8s.layout.Layout;
 import io.github.kafkak8s.layout.TlsSecret;
 import io.github.kafkak8s.model.KafkaCluster;
+import io.github.kafkak8s.model.companion.ClusterAccess;
 import io.github.kafkak8s.model.listener.Certificates;
 import io.github.kafkak8s.model.listener.Listener;
 import io.github.kafkak8s.model.listener.SecurityProtocol;
@@ -28,6 +26,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
@@ -208,7 +207,7 @@ final class TlsSwitch implements Switch {
         context.put("subject", either("tls.existingSecret", "{{ .Values.tls.subject }}", context.get("subject")));
         context.put("authority", TlsConfig.CA);
         context.put("takenPorts", new TreeSet<>(ListenerRules.TAKEN_PORTS.keySet()));
- context.put("credentialsDir", ClusterAccess.CREDENTIALS);
+        context.put("credentialsDir", ClusterAccess.CREDENTIALS);
         context.put(
                 "uses",
                 Stream.of(Application.Use.values())

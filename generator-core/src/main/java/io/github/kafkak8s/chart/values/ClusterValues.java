@@ -1,6 +1,5 @@
 package io.github.kafkak8s.chart.values;
 
-import java.util.Optional;
 import io.github.kafkak8s.chart.template.Type;
 import io.github.kafkak8s.chart.values.schema.ConfigSchema;
 import io.github.kafkak8s.chart.values.schema.Schemas;
@@ -24,6 +23,7 @@ import io.github.kafkak8s.model.unit.Size;
 import io.github.kafkak8s.records.Copy;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -53,11 +53,16 @@ final class ClusterValues {
     void clusterId() {
         if (Layout.of(cluster).isWithKRaft() && cluster.clusterId().isEmpty()) {
             rows.at("clusterId", "cluster ID")
-                    .doc("Kafka's cluster ID. Empty derives the ID from the namespace and the cluster's name. To use volumes that you restore"
-                            + " in another namespace, set the cluster.id from their meta.properties. You cannot change the ID of a running cluster.")
-                    .schema(Schemas.pattern("^([A-Za-z0-9_][A-Za-z0-9_-]{0,63})?$", "at most 64 letters, digits, \"_\" and \"-\", not starting with \"-\""))
+                    .doc(
+                            "Kafka's cluster ID. Empty derives the ID from the namespace and the cluster's name. To use volumes that you restore"
+                                    + " in another namespace, set the cluster.id from their meta.properties. You cannot change the ID of a running cluster.")
+                    .schema(Schemas.pattern(
+                            "^([A-Za-z0-9_][A-Za-z0-9_-]{0,63})?$",
+                            "at most 64 letters, digits, \"_\" and \"-\", not starting with \"-\""))
                     .probes("ProbeOfTheClusterId_-A", "SecondProbeOfTheId000g")
-                    .optional(Optional.empty(), (before, id) -> id.map(before::clusterId).orElse(before));
+                    .optional(
+                            Optional.empty(),
+                            (before, id) -> id.map(before::clusterId).orElse(before));
         }
     }
 
@@ -193,10 +198,16 @@ final class ClusterValues {
         Networking networking = cluster.networking();
         if (networking.bootstrapService().isEmpty()) {
             rows.at("service.name", "name of the bootstrap Service")
-                    .doc("Name of the Service, so that clients can keep their address. Empty means the cluster's name followed by -bootstrap.")
-                    .schema(Schemas.pattern("^([a-z]([a-z0-9-]{0,61}[a-z0-9])?)?$", "at most 63 lower-case letters, digits and \"-\", starting with a letter"))
+                    .doc(
+                            "Name of the Service, so that clients can keep their address. Empty means the cluster's name followed by -bootstrap.")
+                    .schema(Schemas.pattern(
+                            "^([a-z]([a-z0-9-]{0,61}[a-z0-9])?)?$",
+                            "at most 63 lower-case letters, digits and \"-\", starting with a letter"))
                     .probes("entrance-a", "way-in")
-                    .optional(Optional.empty(), (before, name) -> before.networking(to -> Copy.with(to, Networking::bootstrapService, name)));
+                    .optional(
+                            Optional.empty(),
+                            (before, name) ->
+                                    before.networking(to -> Copy.with(to, Networking::bootstrapService, name)));
         }
         rows.at("service.annotations", "annotations of the bootstrap service")
                 .doc("Annotations of the bootstrap Service.")

@@ -1,10 +1,10 @@
 package io.github.kafkak8s.chart.values;
 
-import io.github.kafkak8s.check.Grammar;
 import io.github.kafkak8s.chart.discovery.Derived;
 import io.github.kafkak8s.chart.discovery.Derived.Use;
 import io.github.kafkak8s.chart.template.Type;
 import io.github.kafkak8s.chart.values.schema.Schemas;
+import io.github.kafkak8s.check.Grammar;
 import io.github.kafkak8s.containers.ProvisioningPods;
 import io.github.kafkak8s.layout.Layout;
 import io.github.kafkak8s.model.KafkaCluster;

@@ -155,15 +155,8 @@ public final class ValueBuilder {
 
     /** A value that only the chart's frame reads. */
     public void inFrame(Type type, Object standard) {
-        Lens<KafkaCluster> none = new Lens<>(
-                helm(),
-                says,
-                type,
-                standard,
-                (cluster, setting) -> cluster,
-                List.of(says),
-                false,
-                needed());
+        Lens<KafkaCluster> none =
+                new Lens<>(helm(), says, type, standard, (cluster, setting) -> cluster, List.of(says), false, needed());
         rows.accept(new ChartValue(path, doc, schema, none, immutable, true));
     }
 
@@ -180,8 +173,7 @@ public final class ValueBuilder {
             Type type, Object standard, Function<Object, T> read, BiFunction<KafkaCluster, T, KafkaCluster> set) {
         BiFunction<KafkaCluster, Object, KafkaCluster> change =
                 (cluster, setting) -> set.apply(cluster, read.apply(setting));
-        Lens<KafkaCluster> lens =
-                new Lens<>(helm(), says, type, standard, change, probes, isSwitch, needed());
+        Lens<KafkaCluster> lens = new Lens<>(helm(), says, type, standard, change, probes, isSwitch, needed());
         rows.accept(new ChartValue(path, doc, schema, lens, immutable, false));
     }
 }

@@ -1,12 +1,12 @@
 package io.github.kafkak8s.check.network;
 
-import io.github.kafkak8s.model.listener.Certificates;
 import io.github.kafkak8s.check.Grammar;
 import io.github.kafkak8s.check.NameRules;
 import io.github.kafkak8s.check.Problems;
 import io.github.kafkak8s.layout.Layout;
 import io.github.kafkak8s.layout.Outside;
 import io.github.kafkak8s.model.listener.Access;
+import io.github.kafkak8s.model.listener.Certificates;
 import io.github.kafkak8s.model.listener.Listener;
 import java.util.HashMap;
 import java.util.Map;
@@ -77,7 +77,12 @@ public final class AccessRules {
         if (ports.isOfEachNode()) {
             problems.addIf(
                     // Only a certificate that users provide can list the addresses of all nodes.
- listener.isEncrypted() && !(listener.certificates().or(() -> layout.cluster().security().certificates()).orElse(null) instanceof Certificates.OfSecret),
+                    listener.isEncrypted()
+                            && !(listener.certificates()
+                                            .or(() ->
+                                                    layout.cluster().security().certificates())
+                                            .orElse(null)
+                                    instanceof Certificates.OfSecret),
                     "advertises the addresses of nodes, for which the certificate is not valid."
                             + " Name a host, as in Access.nodePorts(\"nodes.example.com\", " + ports.firstPort()
                             + ").");

@@ -33,8 +33,7 @@ public final class InheritedRules {
     private InheritedRules() {}
 
     public static void check(Layout layout, Problems problems) {
-        boolean loginWithoutTls = layout.clientListeners().stream()
-                .anyMatch(Listener::isInherited);
+        boolean loginWithoutTls = layout.clientListeners().stream().anyMatch(Listener::isInherited);
         if (layout.inherited().isEmpty()) {
             problems.addIf(
                     loginWithoutTls,

@@ -149,7 +149,9 @@ public final class ListenerRules {
                                 : "lets everyone outside read and write all records, without encryption and login.")
                         + " Use Listener.scram, or acceptOpen() if nobody else reaches it.");
         problems.addIf(
-                listener.openAccepted() && !(open && listener.isOutside()) && !(listener.protocol() == SecurityProtocol.PLAINTEXT && layout.hasAcls()),
+                listener.openAccepted()
+                        && !(open && listener.isOutside())
+                        && !(listener.protocol() == SecurityProtocol.PLAINTEXT && layout.hasAcls()),
                 ".acceptOpen",
                 "applies only to a listener without TLS that is exposed outside Kubernetes, or to a plaintext listener in a cluster with ACLs. Remove it.");
         problems.addIf(

@@ -7,7 +7,6 @@ import io.github.kafkak8s.layout.Layout;
 import io.github.kafkak8s.model.listener.Inherited;
 import io.github.kafkak8s.model.listener.Listener;
 import io.github.kafkak8s.model.listener.PlainUsers;
-import io.github.kafkak8s.model.listener.SecurityProtocol;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.regex.Pattern;

@@ -49,7 +49,8 @@ public final class SecurityRules {
                 "needs certificates. Add security(s -> s.certificates(Certificates.generated())), or remove it.");
         problems.at("listeners")
                 .adviseIf(
-                        layout.deniesAnonymous() && !security.superUsers().contains("ANONYMOUS")
+                        layout.deniesAnonymous()
+                                && !security.superUsers().contains("ANONYMOUS")
                                 && layout.clientListeners().stream()
                                         .allMatch(listener -> listener.protocol() == SecurityProtocol.PLAINTEXT),
                         "all use plaintext, although the cluster has certificates. Their clients are User:ANONYMOUS, and have no access"

@@ -1,6 +1,5 @@
 package io.github.kafkak8s.check.pods;
 
-import java.util.TreeSet;
 import io.github.kafkak8s.check.Grammar;
 import io.github.kafkak8s.check.LabelRules;
 import io.github.kafkak8s.check.NameRules;
@@ -23,6 +22,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -43,8 +43,9 @@ public final class EnvironmentRules {
             "status.podIP",
             "status.podIPs");
     /** Matches the fields of a pod that a variable can have. */
-    public static final String FIELD_PATH = String.join("|", new TreeSet<>(FIELDS)).replace(".", "[.]")
-            + "|metadata[.](labels|annotations)\\['(" + Grammar.SUBDOMAIN + "/)?" + Grammar.LABEL_NAME + "'\\]";
+    public static final String FIELD_PATH =
+            String.join("|", new TreeSet<>(FIELDS)).replace(".", "[.]") + "|metadata[.](labels|annotations)\\['("
+                    + Grammar.SUBDOMAIN + "/)?" + Grammar.LABEL_NAME + "'\\]";
 
     private static final Pattern FIELD_OF_KEY = Pattern.compile("metadata\\.(labels|annotations)\\['([^']+)']");
 

@@ -1,6 +1,5 @@
 package io.github.kafkak8s.check.pods;
 
-import java.util.stream.Collectors;
 import io.github.kafkak8s.check.Problems;
 import io.github.kafkak8s.check.SecretPatterns;
 import io.github.kafkak8s.layout.PodSet;
@@ -8,6 +7,7 @@ import io.github.kafkak8s.model.pod.Jvm;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Checks JVM options. The shell and the scripts of the images must pass them on unchanged. */
 public final class JvmRules {

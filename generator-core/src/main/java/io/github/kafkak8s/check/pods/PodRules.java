@@ -1,17 +1,17 @@
 package io.github.kafkak8s.check.pods;
 
-import io.github.kafkak8s.check.NameRules;
-import io.github.kafkak8s.layout.Names;
-import java.util.stream.Stream;
 import io.github.kafkak8s.check.Grammar;
 import io.github.kafkak8s.check.LabelRules;
+import io.github.kafkak8s.check.NameRules;
 import io.github.kafkak8s.check.Problems;
+import io.github.kafkak8s.layout.Names;
 import io.github.kafkak8s.layout.PodSet;
 import io.github.kafkak8s.model.pod.HostAlias;
 import io.github.kafkak8s.model.pod.PodSecurity;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Checks user ids for the Pod Security level restricted, ServiceAccounts and host aliases. */
 public final class PodRules {
@@ -39,12 +39,19 @@ public final class PodRules {
         Stream<String> others = podSet.layout().podSets().stream()
                 .filter(other -> other.createsServiceAccount() && !other.name().equals(podSet.name()))
                 .map(PodSet::serviceAccount);
-        Stream<String> reserved = Stream.of("default", Names.topics(podSet.cluster()), Names.certificates(podSet.cluster()), Names.testClients(podSet.cluster()));
+        Stream<String> reserved = Stream.of(
+                "default",
+                Names.topics(podSet.cluster()),
+                Names.certificates(podSet.cluster()),
+                Names.testClients(podSet.cluster()));
         here.addIf(
-                podSet.createsServiceAccount() && Stream.concat(others, reserved).anyMatch(name::equals),
-                "\"" + name + "\" is the name of another ServiceAccount. Use a different name, or existingServiceAccount(…).");
+                podSet.createsServiceAccount()
+                        && Stream.concat(others, reserved).anyMatch(name::equals),
+                "\"" + name
+                        + "\" is the name of another ServiceAccount. Use a different name, or existingServiceAccount(…).");
         here.addIf(
-                !podSet.createsServiceAccount() && !podSet.group().pods().serviceAccountAnnotations().isEmpty(),
+                !podSet.createsServiceAccount()
+                        && !podSet.group().pods().serviceAccountAnnotations().isEmpty(),
                 "is not generated, so serviceAccountAnnotation(…) has no effect. Remove the annotations, or use serviceAccountName(…).");
     }
 

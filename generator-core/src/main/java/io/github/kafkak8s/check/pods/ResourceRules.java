@@ -1,8 +1,5 @@
 package io.github.kafkak8s.check.pods;
 
-import io.github.kafkak8s.model.pod.PodVolume;
-import io.github.kafkak8s.model.storage.EmptyDir;
-import java.util.stream.Stream;
 import io.github.kafkak8s.check.Problems;
 import io.github.kafkak8s.layout.DataVolume;
 import io.github.kafkak8s.layout.Heap;
@@ -11,11 +8,14 @@ import io.github.kafkak8s.layout.PodSet;
 import io.github.kafkak8s.layout.StopDelay;
 import io.github.kafkak8s.model.Metrics;
 import io.github.kafkak8s.model.PodSettings;
+import io.github.kafkak8s.model.pod.PodVolume;
 import io.github.kafkak8s.model.pod.Resources;
+import io.github.kafkak8s.model.storage.EmptyDir;
 import io.github.kafkak8s.model.unit.Cpu;
 import io.github.kafkak8s.model.unit.Size;
 import io.github.kafkak8s.records.Spelling;
 import java.time.Duration;
+import java.util.stream.Stream;
 
 /** Checks memory, CPU and the times for start and stop. */
 public final class ResourceRules {
@@ -42,7 +42,8 @@ public final class ResourceRules {
         Stream<Size> added = podSet.group().pods().additions().volumes().stream()
                 .filter(PodVolume.Scratch.class::isInstance)
                 .map(volume -> ((PodVolume.Scratch) volume).sizeLimit());
-        return LEAST_EPHEMERAL.bytes() + Stream.concat(data, added).mapToLong(Size::bytes).sum();
+        return LEAST_EPHEMERAL.bytes()
+                + Stream.concat(data, added).mapToLong(Size::bytes).sum();
     }
 
     public static void check(Layout layout, Problems problems) {
@@ -50,11 +51,14 @@ public final class ResourceRules {
             PodSettings pods = podSet.group().pods();
             Problems here = problems.at(podSet.path());
             limits(here.at(".resources"), pods.resources());
-            pods.resources().ephemeralStorageLimit().ifPresent(limit -> here.addIf(
-                    limit.bytes() < ephemeralBytes(podSet),
-                    ".resources.ephemeralStorageLimit",
-                    limit + " is less than the pod's logs and emptyDir volumes may use, so Kubernetes could evict the pod. Use at least "
-                            + Size.mebibytes((ephemeralBytes(podSet) + (1 << 20) - 1) >> 20) + "."));
+            pods.resources()
+                    .ephemeralStorageLimit()
+                    .ifPresent(limit -> here.addIf(
+                            limit.bytes() < ephemeralBytes(podSet),
+                            ".resources.ephemeralStorageLimit",
+                            limit
+                                    + " is less than the pod's logs and emptyDir volumes may use, so Kubernetes could evict the pod. Use at least "
+                                    + Size.mebibytes((ephemeralBytes(podSet) + (1 << 20) - 1) >> 20) + "."));
             here.addIf(
                     pods.resources().cpu().compareTo(MOST_CPU) > 0,
                     ".resources.cpu",
@@ -118,8 +122,15 @@ public final class ResourceRules {
     }
 
     private static void limits(Problems problems, Resources resources) {
-        resources.ephemeralStorage().ifPresent(request -> resources.ephemeralStorageLimit().ifPresent(limit -> problems.addIf(
-                limit.compareTo(request) < 0, ".ephemeralStorageLimit", limit + " is less than the request of " + request + ". Use at least " + request + ".")));
+        resources
+                .ephemeralStorage()
+                .ifPresent(request -> resources
+                        .ephemeralStorageLimit()
+                        .ifPresent(limit -> problems.addIf(
+                                limit.compareTo(request) < 0,
+                                ".ephemeralStorageLimit",
+                                limit + " is less than the request of " + request + ". Use at least " + request
+                                        + ".")));
         resources
                 .cpuLimit()
                 .ifPresent(limit -> problems.addIf(

@@ -37,7 +37,8 @@ final class ApplicationNamespaceRules {
                         + " the subject(…) of your own certificate."));
         List<NetworkPeer> peers = Login.peers(login.layout(), listener);
         here.addIf(
-                !listener.isOutside() && login.layout().cluster().networking().networkPolicies()
+                !listener.isOutside()
+                        && login.layout().cluster().networking().networkPolicies()
                         && !peers.isEmpty()
                         && peers.stream().noneMatch(peer -> mayMatch(peer, login)),
                 "pods in \"" + namespace + "\" cannot connect to the listener " + listener.name()

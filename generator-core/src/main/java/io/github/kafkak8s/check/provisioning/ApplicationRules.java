@@ -165,9 +165,12 @@ public final class ApplicationRules {
                 "\"" + login.application().listener().orElse("") + "\" is not a listener of this cluster. " + fix);
         here.addIf(login.isInherited(), WITHOUT_TLS);
         // The Job cannot try a password at a pod if the listener's certificate is only for addresses outside.
-        boolean isForOutside = login.application().listener().isPresent() && !login.isCompanion()
-                && (login.application().subject().isPresent() || login.issuer().isPresent()
-                        || (login.isWithPassword() && login.listener().certificates().isEmpty()));
+        boolean isForOutside = login.application().listener().isPresent()
+                && !login.isCompanion()
+                && (login.application().subject().isPresent()
+                        || login.issuer().isPresent()
+                        || (login.isWithPassword()
+                                && login.listener().certificates().isEmpty()));
         here.addIf(
                 login.listener().isOutside() && !isForOutside,
                 "advertises addresses outside Kubernetes, but the application runs inside. " + fix);
@@ -205,7 +208,8 @@ public final class ApplicationRules {
         application.subject().ifPresent(subject -> SecurityRules.subject(problems.at(".subject"), subject));
         boolean certified = login.listener().protocol() == SecurityProtocol.SSL;
         problems.addIf(
-                application.subject().isPresent() && (login.listener().protocol() == SecurityProtocol.SASL_SSL || login.isWithPassword()),
+                application.subject().isPresent()
+                        && (login.listener().protocol() == SecurityProtocol.SASL_SSL || login.isWithPassword()),
                 ".subject",
                 "has no effect, because the listener " + login.listener().name() + " authenticates clients with "
                         + credentials(login) + ". Remove it.");
@@ -249,8 +253,13 @@ public final class ApplicationRules {
         needed(provisioning, application)
                 .forEach((topic, use) -> problems.addIf(
                         !described(provisioning).contains(topic), "." + use, missing(provisioning, topic)));
-        problems.addIf(any && application.hasFullAccess(), ".fullAccess", "includes all other permissions, so these would not restrict the application. Remove fullAccess(), or remove the other permissions.");
-        problems.addIf(!any && !application.hasFullAccess(), "does not use any topic. Add consumes(…) or produces(…), or remove the application.");
+        problems.addIf(
+                any && application.hasFullAccess(),
+                ".fullAccess",
+                "includes all other permissions, so these would not restrict the application. Remove fullAccess(), or remove the other permissions.");
+        problems.addIf(
+                !any && !application.hasFullAccess(),
+                "does not use any topic. Add consumes(…) or produces(…), or remove the application.");
     }
 
     /** The topics that must be described: by name, and made by no application itself. With how they are used. */

@@ -1,6 +1,5 @@
 package io.github.kafkak8s.config.provisioning;
 
-import java.util.stream.Collectors;
 import io.github.kafkak8s.config.PropertiesText;
 import io.github.kafkak8s.config.security.TlsConfig;
 import io.github.kafkak8s.config.security.TokenLogins;
@@ -17,6 +16,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** The described applications: a text of properties for each, by its name. */
 public final class ApplicationFiles {
@@ -53,7 +53,11 @@ public final class ApplicationFiles {
             login.application().passwordSecret().ifPresent(secret -> settings.put("password.secret", secret));
             if (login.listener().isOutside()) {
                 // The Job tries the password, and may not reach the addresses outside Kubernetes.
-                settings.put("login.servers", login.layout().brokers().hosts().stream().map(host -> host + ":" + login.listener().port()).collect(Collectors.joining(",")));
+                settings.put(
+                        "login.servers",
+                        login.layout().brokers().hosts().stream()
+                                .map(host -> host + ":" + login.listener().port())
+                                .collect(Collectors.joining(",")));
             }
         }
         login.oauthSecret().ifPresent(secret -> settings.put("oauth.secret", secret));

@@ -58,7 +58,8 @@ public final class TlsConfig {
         }
         podSet.clientListeners().forEach(listener -> ofListener(lines, layout, listener));
         podSet.endpoints().stream()
-                .filter(endpoint -> endpoint.protocol() == SecurityProtocol.SASL_SSL || endpoint.clients().filter(Listener::isScram).isPresent())
+                .filter(endpoint -> endpoint.protocol() == SecurityProtocol.SASL_SSL
+                        || endpoint.clients().filter(Listener::isScram).isPresent())
                 .forEach(endpoint -> login(lines, endpoint));
         if (layout.isZooKeeperEncrypted() && (!podSet.isWithKRaft() || podSet.isMigrating())) {
             zooKeeper(lines);
@@ -106,7 +107,9 @@ public final class TlsConfig {
         Stream<String> own = Stream.concat(
                 layout.cluster().security().step().stream().map(step -> "ANONYMOUS"),
                 TlsSecret.subject(layout.cluster()).stream());
-        Stream<String> open = Stream.of("ANONYMOUS").filter(user -> layout.exemptsAnonymous() && layout.cluster().security().step().isEmpty());
+        Stream<String> open = Stream.of("ANONYMOUS")
+                .filter(user -> layout.exemptsAnonymous()
+                        && layout.cluster().security().step().isEmpty());
         return Stream.of(own, layout.cluster().security().superUsers().stream(), open)
                 .flatMap(users -> users)
                 .map("User:"::concat)

@@ -1,6 +1,5 @@
 package io.github.kafkak8s.resources.pod;
 
-import java.util.SortedMap;
 import io.fabric8.kubernetes.api.model.EnvFromSource;
 import io.fabric8.kubernetes.api.model.EnvFromSourceBuilder;
 import io.fabric8.kubernetes.api.model.EnvVar;
@@ -18,6 +17,7 @@ import io.github.kafkak8s.model.pod.EnvironmentSource;
 import io.github.kafkak8s.scripts.StartScripts;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.SortedMap;
 
 /** Environment variables of containers. */
 public final class Environments {
@@ -45,7 +45,9 @@ public final class Environments {
 
     /** Variables by name, each from its source. */
     public static List<EnvVar> of(SortedMap<String, EnvironmentSource> sources) {
-        return sources.entrySet().stream().map(one -> reference(one.getKey(), one.getValue())).toList();
+        return sources.entrySet().stream()
+                .map(one -> reference(one.getKey(), one.getValue()))
+                .toList();
     }
 
     /** What stands elsewhere first: values may refer to it. */

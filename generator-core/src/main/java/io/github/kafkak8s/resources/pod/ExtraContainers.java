@@ -82,8 +82,12 @@ public final class ExtraContainers {
                 .addToRequests("memory", memory)
                 .addToLimits("memory", memory);
         resources.cpuLimit().ifPresent(limit -> requirements.addToLimits("cpu", new Quantity(limit.toString())));
-        resources.ephemeralStorage().ifPresent(size -> requirements.addToRequests(EPHEMERAL, new Quantity(size.toString())));
-        resources.ephemeralStorageLimit().ifPresent(size -> requirements.addToLimits(EPHEMERAL, new Quantity(size.toString())));
+        resources
+                .ephemeralStorage()
+                .ifPresent(size -> requirements.addToRequests(EPHEMERAL, new Quantity(size.toString())));
+        resources
+                .ephemeralStorageLimit()
+                .ifPresent(size -> requirements.addToLimits(EPHEMERAL, new Quantity(size.toString())));
         return requirements.build();
     }
 }

@@ -28,14 +28,17 @@ public final class QuotaLimits {
 
     /** Completes the pods of a generated object, if it has any. */
     public static void complete(KafkaCluster cluster, HasMetadata object) {
-        PodSpecs.template(object).map(PodTemplateSpec::getSpec).stream().flatMap(QuotaLimits::containers).forEach(container -> complete(cluster, container));
+        PodSpecs.template(object).map(PodTemplateSpec::getSpec).stream()
+                .flatMap(QuotaLimits::containers)
+                .forEach(container -> complete(cluster, container));
     }
 
     /** Completes one container. */
     public static void complete(KafkaCluster cluster, Container container) {
         if (CpuLimits.areNeeded(cluster)) {
             // As much as brokers have: whoever adds a container without a limit does not expect that it is killed.
-            Quantity memory = new Quantity(cluster.brokers().pods().resources().memory().toString());
+            Quantity memory =
+                    new Quantity(cluster.brokers().pods().resources().memory().toString());
             addLimits(container, Map.of("cpu", CPU, "memory", memory));
         }
     }

@@ -129,8 +129,11 @@ class ListItemsTest {
                     all.add("last");
                     return all;
                 },
-                Toys.ON, Toys.RULES);
+                Toys.ON,
+                Toys.RULES);
 
-        assertThat(template).containsSubsequence("- first", "- second", "{{- end }}", "{{- with .Values.rules }}{{ toYaml .", "- last");
+        assertThat(template)
+                .containsSubsequence(
+                        "- first", "- second", "{{- end }}", "{{- with .Values.rules }}{{ toYaml .", "- last");
     }
 }

@@ -1,18 +1,17 @@
 package io.github.kafkak8s.check.pods;
 
-import io.github.kafkak8s.check.TestClusters;
-import io.github.kafkak8s.model.pod.PodVolume;
-import org.junit.jupiter.api.Test;
 import static io.github.kafkak8s.check.TestClusters.brokers;
 import static io.github.kafkak8s.check.TestClusters.kraft;
 import static io.github.kafkak8s.check.TestClusters.problems;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
+import io.github.kafkak8s.check.TestClusters;
 import io.github.kafkak8s.model.KRaft;
 import io.github.kafkak8s.model.KafkaCluster;
 import io.github.kafkak8s.model.Metrics;
 import io.github.kafkak8s.model.pod.Image;
+import io.github.kafkak8s.model.pod.PodVolume;
 import io.github.kafkak8s.model.pod.Resources;
 import io.github.kafkak8s.model.storage.EmptyDir;
 import io.github.kafkak8s.model.storage.Storage;
@@ -20,6 +19,7 @@ import io.github.kafkak8s.model.unit.Cpu;
 import io.github.kafkak8s.model.unit.Size;
 import java.time.Duration;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -138,10 +138,15 @@ class ResourceRulesTest {
     void ephemeralStorageHoldsTheVolumes() {
         Resources small = Resources.of(Cpu.cores(1), Size.gibibytes(4)).ephemeralStorageLimit(Size.gibibytes(1));
 
-        assertThat(TestClusters.problems(TestClusters.brokers(b -> b.resources(small)))).isEmpty();
-        assertThat(TestClusters.problems(TestClusters.brokers(b -> b.resources(small.ephemeralStorage(Size.gibibytes(2))))))
-                .isEqualTo("brokers.resources.ephemeralStorageLimit: 1Gi is less than the request of 2Gi. Use at least 2Gi.");
-        assertThat(TestClusters.problems(TestClusters.brokers(b -> b.resources(small).volume(PodVolume.emptyDir("a", Size.gibibytes(1))).mount("a", "/a"))))
+        assertThat(TestClusters.problems(TestClusters.brokers(b -> b.resources(small))))
+                .isEmpty();
+        assertThat(TestClusters.problems(
+                        TestClusters.brokers(b -> b.resources(small.ephemeralStorage(Size.gibibytes(2))))))
+                .isEqualTo(
+                        "brokers.resources.ephemeralStorageLimit: 1Gi is less than the request of 2Gi. Use at least 2Gi.");
+        assertThat(TestClusters.problems(TestClusters.brokers(b -> b.resources(small)
+                        .volume(PodVolume.emptyDir("a", Size.gibibytes(1)))
+                        .mount("a", "/a"))))
                 .contains("so Kubernetes could evict the pod. Use at least 1280Mi.");
     }
 }

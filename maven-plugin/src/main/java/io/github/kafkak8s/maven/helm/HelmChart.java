@@ -46,6 +46,12 @@ public record HelmChart(Helm helm, Release release, SortedMap<String, String> fi
                 files.getOrDefault(VALUES, ""),
                 "templates/values.yaml",
                 PREFIX + "{{ toYaml .Values | b64enc }}\n"));
+        // Chart.yaml names the subcharts, so Helm asks for them.
+        files.forEach((path, text) -> {
+            if (path.startsWith("charts/")) {
+                printer.put(path, text);
+            }
+        });
         String line = render(printer, values)
                 .lines()
                 .filter(text -> text.startsWith(PREFIX))

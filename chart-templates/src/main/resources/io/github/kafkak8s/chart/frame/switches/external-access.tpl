@@ -210,7 +210,7 @@ externalAccess.externalTrafficPolicy: Cluster hides the addresses of clients, so
 {{- $address = join "," .addresses }}
 {{- end }}
 
-    {{ $address }}   (listener external: [% if hasTls %]{{ include "[= prefix =].protocol" (list $ "external") }}[% else %]PLAINTEXT[% endif %])
+    {{ $address }}   (listener external:[% if hasTls %] {{ include "[= prefix =].protocol" (list $ "external") }}[% else %] PLAINTEXT[% endif %])
 {{- if .peers }}
   Only the peers in externalAccess.peers can connect.
 {{- if eq .type "NodePort" }} Node ports may hide the client addresses, so an ipBlock may not match.{{ end }}

@@ -12,7 +12,7 @@ Argument: the root.
 {{- if ne (toString $known.digest) "[= valuesDigest =]" }}
 {{- fail "1 problem(s)\n  chart [= name =]: the umbrella chart contains a different chart with the same name, and Helm would mix up their templates. Rename one of the two descriptions. To keep the name of a running cluster, set fullnameOverride." }}
 {{- end }}
-{{- $values := deepCopy .Values }}
+{{- $values := omit .Values "kafka-k8s-programs" | deepCopy }}
 {{- $refused := include "[= prefix =].umbrellaKeys" (list $values $known) }}
 {{- include "[= prefix =].refuseManyTopics" ($values.topics | default list) }}
 {{- $old := dict }}

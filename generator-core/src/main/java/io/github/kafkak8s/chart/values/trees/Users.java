@@ -1,7 +1,7 @@
 package io.github.kafkak8s.chart.values.trees;
 
-import io.github.kafkak8s.check.Grammar;
 import io.github.kafkak8s.chart.values.schema.Schemas;
+import io.github.kafkak8s.check.Grammar;
 import io.github.kafkak8s.check.NameRules;
 import io.github.kafkak8s.check.provisioning.ApplicationRules;
 import io.github.kafkak8s.model.provisioning.Application;
@@ -71,7 +71,11 @@ public final class Users {
                         number)));
         fields.put(FULL_ACCESS, Schemas.FLAG);
         fields.put(EXTERNAL, Schemas.FLAG);
-        fields.put(SUBJECT, Schemas.pattern("^" + Grammar.SUBJECT + "$", "a certificate subject such as CN=shop,O=example, without spaces after commas"));
+        fields.put(
+                SUBJECT,
+                Schemas.pattern(
+                        "^" + Grammar.SUBJECT + "$",
+                        "a certificate subject such as CN=shop,O=example, without spaces after commas"));
         fields.put(SECRET, Schemas.DNS_NAME);
         fields.put(PASSWORD_SECRET, Schemas.DNS_NAME);
         Map<String, Object> password = Schemas.never(
@@ -115,7 +119,8 @@ public final class Users {
                 Optional.ofNullable((String) tree.get(SUBJECT)),
                 Optional.ofNullable((String) tree.get(NAMESPACE)),
                 quota(Trees.textsAt(tree, QUOTA)),
-                Optional.empty(), Boolean.TRUE.equals(tree.get(FULL_ACCESS)));
+                Optional.empty(),
+                Boolean.TRUE.equals(tree.get(FULL_ACCESS)));
     }
 
     private static ClientQuota quota(Map<String, String> limits) {
