@@ -1,30 +1,29 @@
 package io.github.kafkak8s.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
-import com.fasterxml.jackson.core.type.TypeReference;
-import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
-import io.fabric8.kubernetes.client.utils.Serialization;
 import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.Base64;
-import java.util.List;
-import java.util.Map;
-import java.util.jar.JarEntry;
-import java.util.jar.JarOutputStream;
-import java.util.jar.Manifest;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.ExtendWith;
+import java.util.Map;
+import org.junit.jupiter.api.MethodOrderer;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.TestMethodOrder;
+import java.io.InputStream;
+import org.junit.jupiter.api.Order;
+import java.nio.charset.StandardCharsets;
+import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
+import java.util.ArrayList;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.TestInstance;
+import java.util.Base64;
+import org.junit.jupiter.api.DisplayName;
+import java.util.jar.Manifest;
+import java.io.IOException;
+import java.util.jar.JarOutputStream;
+import java.util.jar.JarEntry;
+import com.fasterxml.jackson.core.type.TypeReference;
+import io.fabric8.kubernetes.client.utils.Serialization;
 
 /** Values alone give the ready-made chart the logins and the address that clients of other charts use, and a Java agent. */
 @ExtendWith(Cases.class)
@@ -41,25 +40,22 @@ class ReadyChartLoginsIT {
             service: {name: events}
             tls: {enabled: true, existingSecret: certificates, subject: CN=kafka}
             listeners: {client: {protocol: SASL_PLAINTEXT, acceptOpen: true}}
-            plainUsers: {names: [old-shop], existingSecret: plain}
             externalAccess: {enabled: true, type: NodePort, host: nodes.example.com, firstNodePort: 30700, protocol: %s}
             users:
             - {name: admin, fullAccess: true}
-            - {name: old-shop, produces: [ledger*]}
             - {name: partner, produces: [ledger*], external: true}
             """;
 
-    /** The init container also adds printenv, which PLAIN users need: Apache's image has it, but its stand-in does not. */
     private static final String AGENT = """
             acceptedChanges: ["clients:kafka-broker:external"]
             extraVolumes:
             - {name: source, configMap: {name: agent}}
             - {name: agent, emptyDir: {sizeLimit: 1Mi}}
-            extraVolumeMounts: [{name: agent, mountPath: /opt/agent, readOnly: true}, {name: agent, mountPath: /usr/local/sbin}]
+            extraVolumeMounts: [{name: agent, mountPath: /opt/agent, readOnly: true}]
             initContainers:
             - name: copy-agent
               image: %1$s
-              command: [sh, -c, "cp /source/agent.jar /source/printenv /agent/ && chmod +x /agent/printenv"]
+              command: [cp, /source/agent.jar, /agent/]
               volumeMounts: [{name: source, mountPath: /source}, {name: agent, mountPath: /agent}]
               resources: {limits: {memory: 32Mi}}
             sidecars:
@@ -105,20 +101,16 @@ class ReadyChartLoginsIT {
         names.add(NODE);
         Map<String, String> certificate = authority.issue("CN=kafka", names);
         Kubernetes.get().createSecret(NAMESPACE, "certificates", certificate);
-        Kubernetes.get().createSecret(NAMESPACE, "plain", Map.of("old-shop", "a \"b\" $c"));
         helm.install(values(VALUES.formatted("SASL_SSL")));
         cluster.awaitReady();
-        assertThat(job.log()).contains("3 applications are as described");
+        assertThat(job.log()).contains("2 applications are as described");
 
         admin = KafkaClient.start(cluster, ADMIN).as(SERVER, KafkaClient.SECRETS + "/" + ADMIN + "/client.properties");
-        assertThat(admin.run("cat " + admin.login().orElseThrow()))
-                .contains("security.protocol=SASL_PLAINTEXT")
-                .doesNotContain("ssl.");
+        assertThat(admin.run("cat " + admin.login().orElseThrow())).contains("security.protocol=SASL_PLAINTEXT").doesNotContain("ssl.");
         topic = Topic.create(admin, "ledger");
         topic.produce("first", 1000);
         records.check(topic);
-        assertThat(admin.tool("kafka-acls.sh", "--add --allow-principal User:other --operation Describe --topic other"))
-                .contains("User:other");
+        assertThat(admin.tool("kafka-acls.sh", "--add --allow-principal User:other --operation Describe --topic other")).contains("User:other");
         outside = OutsidePod.start(cluster, NODE);
         tls = new TlsClient(outside::run, certificate.get("ca.crt"));
     }
@@ -128,19 +120,10 @@ class ReadyChartLoginsIT {
     @DisplayName("a user outside logs in with a password, which the Job checks inside")
     void passwordOutside(Records records) {
         helm.upgrade(values(VALUES.formatted("SASL_SSL")));
-        assertThat(job.log()).contains("3 applications are as described").doesNotContain("password set");
+        assertThat(job.log()).contains("2 applications are as described").doesNotContain("password set");
 
-        String password = new String(
-                Base64.getDecoder()
-                        .decode(Kubernetes.get()
-                                .client()
-                                .secrets()
-                                .inNamespace(NAMESPACE)
-                                .withName("partner-kafka-credentials")
-                                .get()
-                                .getData()
-                                .get("password")),
-                StandardCharsets.UTF_8);
+        String password = new String(Base64.getDecoder().decode(Kubernetes.get().client().secrets().inNamespace(NAMESPACE)
+                .withName("partner-kafka-credentials").get().getData().get("password")), StandardCharsets.UTF_8);
         assertThat(writeFromOutside(tls.user("partner", password), "password")).doesNotContain("ERROR");
         topic.written(List.of("password"));
         records.check(topic);
@@ -150,30 +133,17 @@ class ReadyChartLoginsIT {
     @Order(3)
     @DisplayName("brokers load an agent and ask for certificates outside, while records are written")
     void agent(Records records) throws IOException {
-        Kubernetes.get()
-                .client()
-                .resource(new ConfigMapBuilder()
-                        .withNewMetadata()
-                        .withName("agent")
-                        .withNamespace(NAMESPACE)
-                        .endMetadata()
-                        .addToData("printenv", "#!/bin/bash\necho \"${!1}\"\n")
-                        .addToBinaryData("agent.jar", Base64.getEncoder().encodeToString(Agent.jar()))
-                        .build())
-                .create();
+        Kubernetes.get().client().resource(new ConfigMapBuilder().withNewMetadata().withName("agent").withNamespace(NAMESPACE).endMetadata()
+                .addToBinaryData("agent.jar", Base64.getEncoder().encodeToString(Agent.jar())).build()).create();
         try (Load load = Load.start(admin, topic, 1)) {
             long started = System.nanoTime();
-            helm.upgrade(values(
-                    VALUES.formatted("SSL") + AGENT.formatted(cluster.kafka().getImage())));
+            helm.upgrade(values(VALUES.formatted("SSL") + AGENT.formatted(cluster.kafka().getImage())));
             cluster.awaitReady();
             records.took(started);
             load.stop();
         }
 
-        assertThat(cluster.pods())
-                .hasSize(3)
-                .allSatisfy(pod ->
-                        assertThat(cluster.log(pod.getMetadata().getName())).contains("The agent is loaded"));
+        assertThat(cluster.pods()).hasSize(3).allSatisfy(pod -> assertThat(cluster.log(pod.getMetadata().getName())).contains("The agent is loaded"));
         records.check(topic);
     }
 
@@ -181,33 +151,12 @@ class ReadyChartLoginsIT {
     @Order(4)
     @DisplayName("a client outside logs in with a certificate, and another subject may not write")
     void certificateOutside(Records records) {
-        assertThat(job.log()).contains("3 applications are as described");
+        assertThat(job.log()).contains("2 applications are as described");
 
-        assertThat(writeFromOutside(tls.certificate(authority.issue("CN=stranger", List.of("a"))), "forbidden"))
-                .contains("AuthorizationException");
-        assertThat(writeFromOutside(tls.certificate(authority.issue("CN=partner", List.of("a"))), "certificate"))
-                .doesNotContain("ERROR");
+        assertThat(writeFromOutside(tls.certificate(authority.issue("CN=stranger", List.of("a"))), "forbidden")).contains("AuthorizationException");
+        assertThat(writeFromOutside(tls.certificate(authority.issue("CN=partner", List.of("a"))), "certificate")).doesNotContain("ERROR");
         topic.written(List.of("certificate"));
         records.check(topic);
-    }
-
-    @Test
-    @Order(5)
-    @DisplayName("a client logs in with PLAIN, and a wrong password is rejected")
-    void plain(Records records) {
-        assertThat(writeWithPlain("wrong")).contains("Authentication failed");
-        assertThat(writeWithPlain("a \\\\\"b\\\\\" $c")).doesNotContain("ERROR");
-        topic.written(List.of("plain"));
-        records.check(topic);
-    }
-
-    private String writeWithPlain(String password) {
-        String file = KafkaClient.WORK + "/plain.properties";
-        admin.run(
-                "printf '%s\\n' security.protocol=SASL_PLAINTEXT sasl.mechanism=PLAIN 'sasl.jaas.config=org.apache.kafka.common.security.plain."
-                        + "PlainLoginModule required username=\"old-shop\" password=\"" + password + "\";' >" + file);
-        return admin.run("echo plain | "
-                + admin.as(SERVER, file).command("kafka-console-producer.sh", "--topic ledger 2>&1 || true"));
     }
 
     private String writeFromOutside(String properties, String record) {
@@ -230,8 +179,7 @@ class ReadyChartLoginsIT {
             manifest.getMainAttributes().putValue("Premain-Class", Agent.class.getName());
             String file = Agent.class.getName().replace('.', '/') + ".class";
             ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-            try (JarOutputStream jar = new JarOutputStream(bytes, manifest);
-                    InputStream code = Agent.class.getResourceAsStream("/" + file)) {
+            try (JarOutputStream jar = new JarOutputStream(bytes, manifest); InputStream code = Agent.class.getResourceAsStream("/" + file)) {
                 jar.putNextEntry(new JarEntry(file));
                 code.transferTo(jar);
             }

@@ -101,7 +101,8 @@ config.log.cleaner.dedupe.buffer.size: does not fit into the heap of the pool [=
 {{- end }}
 {{- range $name, $text := .Values.env }}
 {{- if regexMatch "[= agentOption =]" $text }}
-env.{{ $name }}: starts an agent in every JVM of the pod, so the probes would fail. Add the agent to the description with jvmOption
+env.{{ $name }}: starts an agent in every JVM of the pod, so the probes would fail. [% if helm.isValue("jvmOptions") %]Move the option to jvmOptions[% else %]Add the agent to the description with jvmOption[% endif %]
+
 {{- else if regexMatch "[= heapOption =]" $text }}
 env.{{ $name }}: sets the heap of every JVM of the pod, regardless of the memory limit. Use the chart value heap instead
 {{- else if regexMatch "[= collectorOption =]" $text }}
