@@ -17,9 +17,9 @@ Switches of the ready-made chart:
   tls.existingSecret: kafka-certificates
   tls.subject: CN=kafka
   users: [{name: shop, produces: [orders], consumes: [payments-*]}]
-  listeners.client.protocol: SASL_PLAINTEXT
-  listeners.client.acceptOpen: true
-  listeners.client.port: 29092
+  listeners.NAME.protocol: SASL_PLAINTEXT
+  listeners.NAME.acceptOpen: true
+  listeners.NAME.port: 29092
   serviceAccount.create: false
   serviceAccount.name: kafka
   plainUsers.names: [old-shop]
@@ -121,6 +121,7 @@ Metrics and companions:
   metrics.dashboard.enabled: false
   metrics.labels: {release: prometheus}
   companions.NAME.enabled: false
+  companions.NAME.loginSecret: kafka-ui-login
   companions.NAME.peers: [{namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: ingress-nginx}}}]
 Labels, annotations and other objects:
   commonLabels: {team: shop}

@@ -1,29 +1,30 @@
 package io.github.kafkak8s.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import java.io.ByteArrayOutputStream;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
-import java.util.Map;
-import org.junit.jupiter.api.MethodOrderer;
-import java.util.List;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.TestMethodOrder;
-import java.io.InputStream;
-import org.junit.jupiter.api.Order;
-import java.nio.charset.StandardCharsets;
-import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
-import java.util.ArrayList;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.TestInstance;
-import java.util.Base64;
-import org.junit.jupiter.api.DisplayName;
-import java.util.jar.Manifest;
-import java.io.IOException;
-import java.util.jar.JarOutputStream;
-import java.util.jar.JarEntry;
+
 import com.fasterxml.jackson.core.type.TypeReference;
+import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.client.utils.Serialization;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.jar.JarEntry;
+import java.util.jar.JarOutputStream;
+import java.util.jar.Manifest;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Values alone give the ready-made chart the logins and the address that clients of other charts use, and a Java agent. */
 @ExtendWith(Cases.class)
@@ -47,7 +48,7 @@ class ReadyChartLoginsIT {
             """;
 
     private static final String AGENT = """
-            acceptedChanges: ["clients:kafka-broker:external"]
+            acceptedChanges: ["clients:kafka-broker:external", "clients:partner"]
             extraVolumes:
             - {name: source, configMap: {name: agent}}
             - {name: agent, emptyDir: {sizeLimit: 1Mi}}
@@ -106,11 +107,14 @@ class ReadyChartLoginsIT {
         assertThat(job.log()).contains("2 applications are as described");
 
         admin = KafkaClient.start(cluster, ADMIN).as(SERVER, KafkaClient.SECRETS + "/" + ADMIN + "/client.properties");
-        assertThat(admin.run("cat " + admin.login().orElseThrow())).contains("security.protocol=SASL_PLAINTEXT").doesNotContain("ssl.");
+        assertThat(admin.run("cat " + admin.login().orElseThrow()))
+                .contains("security.protocol=SASL_PLAINTEXT")
+                .doesNotContain("ssl.");
         topic = Topic.create(admin, "ledger");
         topic.produce("first", 1000);
         records.check(topic);
-        assertThat(admin.tool("kafka-acls.sh", "--add --allow-principal User:other --operation Describe --topic other")).contains("User:other");
+        assertThat(admin.tool("kafka-acls.sh", "--add --allow-principal User:other --operation Describe --topic other"))
+                .contains("User:other");
         outside = OutsidePod.start(cluster, NODE);
         tls = new TlsClient(outside::run, certificate.get("ca.crt"));
     }
@@ -122,8 +126,17 @@ class ReadyChartLoginsIT {
         helm.upgrade(values(VALUES.formatted("SASL_SSL")));
         assertThat(job.log()).contains("2 applications are as described").doesNotContain("password set");
 
-        String password = new String(Base64.getDecoder().decode(Kubernetes.get().client().secrets().inNamespace(NAMESPACE)
-                .withName("partner-kafka-credentials").get().getData().get("password")), StandardCharsets.UTF_8);
+        String password = new String(
+                Base64.getDecoder()
+                        .decode(Kubernetes.get()
+                                .client()
+                                .secrets()
+                                .inNamespace(NAMESPACE)
+                                .withName("partner-kafka-credentials")
+                                .get()
+                                .getData()
+                                .get("password")),
+                StandardCharsets.UTF_8);
         assertThat(writeFromOutside(tls.user("partner", password), "password")).doesNotContain("ERROR");
         topic.written(List.of("password"));
         records.check(topic);
@@ -133,17 +146,29 @@ class ReadyChartLoginsIT {
     @Order(3)
     @DisplayName("brokers load an agent and ask for certificates outside, while records are written")
     void agent(Records records) throws IOException {
-        Kubernetes.get().client().resource(new ConfigMapBuilder().withNewMetadata().withName("agent").withNamespace(NAMESPACE).endMetadata()
-                .addToBinaryData("agent.jar", Base64.getEncoder().encodeToString(Agent.jar())).build()).create();
+        Kubernetes.get()
+                .client()
+                .resource(new ConfigMapBuilder()
+                        .withNewMetadata()
+                        .withName("agent")
+                        .withNamespace(NAMESPACE)
+                        .endMetadata()
+                        .addToBinaryData("agent.jar", Base64.getEncoder().encodeToString(Agent.jar()))
+                        .build())
+                .create();
         try (Load load = Load.start(admin, topic, 1)) {
             long started = System.nanoTime();
-            helm.upgrade(values(VALUES.formatted("SSL") + AGENT.formatted(cluster.kafka().getImage())));
+            helm.upgrade(values(
+                    VALUES.formatted("SSL") + AGENT.formatted(cluster.kafka().getImage())));
             cluster.awaitReady();
             records.took(started);
             load.stop();
         }
 
-        assertThat(cluster.pods()).hasSize(3).allSatisfy(pod -> assertThat(cluster.log(pod.getMetadata().getName())).contains("The agent is loaded"));
+        assertThat(cluster.pods())
+                .hasSize(3)
+                .allSatisfy(pod ->
+                        assertThat(cluster.log(pod.getMetadata().getName())).contains("The agent is loaded"));
         records.check(topic);
     }
 
@@ -153,8 +178,10 @@ class ReadyChartLoginsIT {
     void certificateOutside(Records records) {
         assertThat(job.log()).contains("2 applications are as described");
 
-        assertThat(writeFromOutside(tls.certificate(authority.issue("CN=stranger", List.of("a"))), "forbidden")).contains("AuthorizationException");
-        assertThat(writeFromOutside(tls.certificate(authority.issue("CN=partner", List.of("a"))), "certificate")).doesNotContain("ERROR");
+        assertThat(writeFromOutside(tls.certificate(authority.issue("CN=stranger", List.of("a"))), "forbidden"))
+                .contains("AuthorizationException");
+        assertThat(writeFromOutside(tls.certificate(authority.issue("CN=partner", List.of("a"))), "certificate"))
+                .doesNotContain("ERROR");
         topic.written(List.of("certificate"));
         records.check(topic);
     }
@@ -179,7 +206,8 @@ class ReadyChartLoginsIT {
             manifest.getMainAttributes().putValue("Premain-Class", Agent.class.getName());
             String file = Agent.class.getName().replace('.', '/') + ".class";
             ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-            try (JarOutputStream jar = new JarOutputStream(bytes, manifest); InputStream code = Agent.class.getResourceAsStream("/" + file)) {
+            try (JarOutputStream jar = new JarOutputStream(bytes, manifest);
+                    InputStream code = Agent.class.getResourceAsStream("/" + file)) {
                 jar.putNextEntry(new JarEntry(file));
                 code.transferTo(jar);
             }

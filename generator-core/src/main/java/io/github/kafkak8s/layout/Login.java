@@ -94,7 +94,8 @@ public record Login(String key, Layout layout, Application application, Listener
                         // Without an OAuth client, the Job cannot complete a login with tokens.
                         .max(Comparator.<Listener, Boolean>comparing(
                                         listener -> layout.hasAcls() == (listener.isEncrypted() || listener.isScram()))
-                                .thenComparing(listener -> listener.tokens().isEmpty())))
+                                .thenComparing(listener -> listener.tokens().isEmpty())
+                                .thenComparing(listener -> !listener.scramWithoutTlsAccepted())))
                 .orElse(listeners.get(0));
     }
 

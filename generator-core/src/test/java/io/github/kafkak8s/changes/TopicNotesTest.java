@@ -143,6 +143,15 @@ class TopicNotesTest {
         assertThat(notes(secured.applications(billing), secured.applications(billing.consumes("orders-v2"))))
                 .containsExactly("applications[billing]: loses its permissions for orders"
                         + " (consumes). Keep them until no client needs them.");
+        Application administrator = Application.named("billing").fullAccess();
+        assertThat(notes(secured.applications(billing), secured.applications(administrator)))
+                .singleElement()
+                .asString()
+                .contains("gets full access");
+        assertThat(notes(secured.applications(administrator), secured.applications(billing)))
+                .singleElement()
+                .asString()
+                .contains("loses its full access");
     }
 
     @Test

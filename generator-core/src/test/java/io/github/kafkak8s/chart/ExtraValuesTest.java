@@ -61,10 +61,18 @@ class ExtraValuesTest {
             sidecars: [{name: a, image: busybox}] | sidecars[a].image: busybox can change between two pods
             sidecars: [{name: a, image: "a:1"}] | sidecars[a].resources.limits.memory: is missing
             sidecars: [{SMALL, ports: [{name: a, containerPort: 9092}]}] | a or 9092 belongs to another port
-            sidecars: [{SMALL, args: [--password, abc]}] | sidecars[a].command: looks like a secret
+            sidecars: [{SMALL, args: [--password, abc]}] | sidecars[a].args: looks like a secret
             sidecars: [{SMALL, securityContext: {privileged: true}}] | as the Pod Security Standard restricted requires
             sidecars: [{SMALL}], initContainers: [{SMALL}] | sidecars[a]: has the name of another container
             controller: {sidecars: [{SMALL}]} | For the pods that store records, use sidecars instead
+            sidecars: [{name: a, image: "a:1", resources: {limits: {memory: 64Mi, ephemeral-storage: 10Mi}}}] | the limit of sidecars[a] would apply to the whole pod
+            sidecars: [{SMALL, env: [{name: HOST, value: a}, {name: ADDRESS, value: "$(HOST):80"}]}] | ADDRESS refers to HOST
+            sidecars: [{SMALL, envFrom: [{secretRef: null}]}] | needs exactly one source. Use secretRef
+            extraVolumeMounts: [{name: a, mountPath: /etc/kafka-k8s-jmx-rules}] | collides with /etc/kafka-k8s-jmx-rules
+            jvmOptions: ["-XX:MaxDirectMemorySize=512Mi"] | Write -XX:MaxDirectMemorySize=512M.
+            TLS, service: {type: LoadBalancer}, listeners: {client: {protocol: PLAINTEXT, acceptOpen: true}} | would give anyone outside Kubernetes full access
+            externalAccess: {protocol: none} | must be one of SSL,
+            service: {ports: {client: 29092}} | Set listeners.client.port to 29092
             jvmOptions: [-Xmx1g] | jvmOptions: -Xmx1g conflicts with the options that the chart sets
             jvmOptions: ["-Da=$(id)"] | one option without spaces, quotes or $
             storage: {persistent: false}, resources: {limits: {ephemeral-storage: 1Gi}} | Use at least 1280Mi
@@ -82,6 +90,8 @@ class ExtraValuesTest {
             clusterId: MkU3OEVBNTcwNTJENDM2Qk | --cluster-id MkU3OEVBNTcwNTJENDM2Qk
             TLS, listeners: {client: {protocol: PLAINTEXT, acceptOpen: true}} | super.users=User:CN=kafka,OU=kafka;User:ANONYMOUS
             TLS, users: [{name: a, fullAccess: true}] | full.access=true
+            podSecurityContext: {runAsNonRoot: true, fsGroup: 2000} | fsGroup: 2000
+            sidecars: "", extraVolumes: {}, controller: {initContainers: ""} | kind: StatefulSet
             rack: {enabled: true} | broker.rack=$zone
             strictSpread: true, topologySpread: false | whenUnsatisfiable: DoNotSchedule
             """)

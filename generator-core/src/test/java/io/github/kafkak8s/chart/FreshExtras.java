@@ -41,7 +41,7 @@ final class FreshExtras {
                 - {name: F, valueFrom: {fieldRef: {fieldPath: "metadata.labels['a/b']"}}}
                 envFrom: [{secretRef: {name: "no"}}]
                 volumeMounts: [{name: data, mountPath: /data, readOnly: true}]
-                resources: {requests: {cpu: 2, memory: 1Gi, ephemeral-storage: 1Mi}, limits: {memory: 1Gi, ephemeral-storage: 2Mi}}
+                resources: {requests: {cpu: 2, memory: 1Gi, ephemeral-storage: 1Mi}, limits: {memory: 1Gi}}
             - []
             - [{name: a, image: "quay.io/a/b:1", resources: {limits: {memory: 67108864, cpu: 100m}}}]
             - [{name: zone, image: "a:1", resources: {limits: {memory: 64Mi}}}]

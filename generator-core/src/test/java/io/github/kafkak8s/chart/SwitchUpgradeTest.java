@@ -94,6 +94,8 @@ class SwitchUpgradeTest {
             logLevel: WARN | listeners.client.port: 29092 | Keep listeners.client.port at 9092
             TLS | TLS, listeners.client.protocol: SASL_PLAINTEXT | Keep listeners.client.protocol at SASL_SSL
             TLS, plainUsers.names: [a, b], plainUsers.existingSecret: p | TLS, plainUsers.names: [a], plainUsers.existingSecret: p | with PLAIN as b would be cut off. Keep these users in plainUsers.names
+            TLS, listeners.client.protocol: SSL, users: [{name: a, owns: [a]}] | TLS, listeners.client.protocol: SSL, users: [{name: a, owns: [a], subject: CN=b}] | users[a]: logs in as CN=b instead of
+            logLevel: WARN | serviceAccount.create: false, serviceAccount.name: kafka-broker | Helm would delete the ServiceAccount kafka-broker
             """)
     void valuesThatHarmRunningClustersAreRefused(String before, String after, String problem) throws IOException {
         assertThat(problems(before.replace("TLS", TLS), after.replace("TLS", TLS)))

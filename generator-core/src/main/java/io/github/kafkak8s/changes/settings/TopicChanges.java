@@ -151,6 +151,15 @@ public final class TopicChanges {
                             + ". Its running clients cannot log in again until they restart with the Secret "
                             + now.at("secret").text() + ".");
         }
+        if (!old.at("full.access").equals(now.at("full.access"))) {
+            findings.note(
+                    Effect.DYNAMIC,
+                    path
+                            + (old.at("full.access").isEmpty()
+                                    ? ": gets full access, so it can delete all records and change all ACLs."
+                                    : ": loses its full access, and keeps only the permissions that you describe. Check that its clients need no others."));
+            return;
+        }
         for (String use : List.of("consumes", "produces", "describes", "owns", "groups", "transactional.ids")) {
             List<String> lost = new ArrayList<>(List.of(old.at(use).text().split(",", -1)));
             lost.removeAll(List.of(now.at(use).text().split(",", -1)));

@@ -133,7 +133,7 @@ final class ValuesFile {
             case "heap", "attributesClassName", "className", "priorityClassName" -> "";
             case "size" -> smaller(value, Size::of, SmallProfile.STORAGE);
             case "podAntiAffinity" -> value.lens().standard().equals("required") ? "preferred" : null;
-            case "create" -> false;
+            case "create" -> value.path().startsWith("serviceAccount") ? null : false;
             case "enabled" -> value.path().startsWith("metrics") ? false : null;
             case "nodeSelector" -> withoutKeys((Map<?, ?>) value.lens().standard());
             default -> null;

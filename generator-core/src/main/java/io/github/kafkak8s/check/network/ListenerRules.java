@@ -155,6 +155,14 @@ public final class ListenerRules {
                 ".acceptOpen",
                 "applies only to a listener without TLS that is exposed outside Kubernetes, or to a plaintext listener in a cluster with ACLs. Remove it.");
         problems.addIf(
+                listener.protocol() == SecurityProtocol.PLAINTEXT
+                        && layout.exemptsAnonymous()
+                        && (listener.isOutside()
+                                || !listener.openAccepted()
+                                || layout.cluster().networking().isBootstrapOutside()),
+                "would give its clients full access, because acceptOpen() on a plaintext listener inside Kubernetes makes User:ANONYMOUS a super user."
+                        + " Use that option only if all plaintext listeners have it, and none is exposed outside Kubernetes.");
+        problems.addIf(
                 open && listener.certificates().isPresent(),
                 ".certificates",
                 "have no effect, because the listener does not use TLS. Remove them, or use Listener.scram.");

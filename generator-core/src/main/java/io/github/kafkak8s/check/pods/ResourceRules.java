@@ -59,6 +59,7 @@ public final class ResourceRules {
                             limit
                                     + " is less than the pod's logs and emptyDir volumes may use, so Kubernetes could evict the pod. Use at least "
                                     + Size.mebibytes((ephemeralBytes(podSet) + (1 << 20) - 1) >> 20) + "."));
+            ephemeralOfContainers(here, pods);
             here.addIf(
                     pods.resources().cpu().compareTo(MOST_CPU) > 0,
                     ".resources.cpu",
@@ -87,6 +88,19 @@ public final class ResourceRules {
                     sidecar.resources().memory() + " is too little for the exporter. Use at least " + LEAST_SIDECAR
                             + ".");
         }
+    }
+
+    /** The kubelet compares what the whole pod uses with the sum of the limits that its containers have. */
+    private static void ephemeralOfContainers(Problems problems, PodSettings pods) {
+        Stream.concat(pods.additions().initContainers().stream(), pods.additions().containers().stream())
+                .filter(container ->
+                        container.resources().ephemeralStorageLimit().isPresent())
+                .forEach(
+                        container -> problems.addIf(
+                                pods.resources().ephemeralStorageLimit().isEmpty(),
+                                ".resources.ephemeralStorageLimit",
+                                "is missing, so the limit of the container " + container.name()
+                                        + " would apply to the whole pod, and Kubernetes could evict the pod. Set both limits, or neither."));
     }
 
     private static void inMemory(Problems problems, PodSet podSet, Size heap, Size memory) {

@@ -41,6 +41,9 @@ public final class EmptyDirRules {
                     podSet.isQuorum(),
                     "in combined mode, a broker with an emptyDir loses its replica of the metadata when its pod"
                             + " is deleted. Use Storage.claim, or acceptDataLoss().");
+        } else if (podSet.kind() == PodSet.Kind.BROKER && hasTheOnlyMetadata(podSet, data)) {
+            problems.add(
+                    "emptyDir with a single voter loses all topics when the first pod is deleted. Use Storage.claim, 3 voters, or acceptDataLoss().");
         } else if (podSet.kind() == PodSet.Kind.BROKER) {
             String factor = ServerProperties.replication(podSet.cluster()).get("default.replication.factor");
             problems.addIf(
@@ -53,6 +56,16 @@ public final class EmptyDirRules {
                     "emptyDir with a single pod loses all metadata when that pod is deleted."
                             + " Use Storage.claim, 3 pods, or acceptDataLoss().");
         }
+    }
+
+    /** A single broker gets the message about its records instead. */
+    private static boolean hasTheOnlyMetadata(PodSet podSet, DataVolume data) {
+        List<DataVolume> volumes = DataVolume.of(podSet);
+        return podSet.isQuorum()
+                && podSet.voters() == 1
+                && podSet.group().count() > 1
+                && data.equals(volumes.get(0))
+                && volumes.stream().noneMatch(volume -> volume.name().equals(DataVolume.METADATA));
     }
 
     private static void budget(Problems problems, PodSet podSet, DataVolume data, EmptyDir emptyDir, int pods) {

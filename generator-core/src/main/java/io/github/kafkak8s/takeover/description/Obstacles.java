@@ -227,7 +227,7 @@ public final class Obstacles {
                             && voters.stream().allMatch(voter -> voter.matches("[0-9]+@.*")),
                     set.object(),
                     "controller.quorum.voters lists " + voters.size() + " controllers, but the StatefulSet has " + pods
-                            + " pods. kafka-k8s makes every pod of this StatefulSet a voter, and no other pod.");
+                            + " pods. A takeover makes every pod of this StatefulSet a voter, and no other pod.");
         }
     }
 

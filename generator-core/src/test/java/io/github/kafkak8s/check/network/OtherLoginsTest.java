@@ -51,6 +51,16 @@ class OtherLoginsTest {
                 Arguments.of(
                         secured(WITHOUT_TLS).applications(ADMIN.owns("a")),
                         "applications[admin].fullAccess: includes all other permissions"),
+                Arguments.of(
+                        secured(
+                                Listener.plaintext("old", 9092).acceptOpen(),
+                                Listener.plaintext("public", 9094)
+                                        .access(Access.nodePorts(30010))
+                                        .acceptOpen()),
+                        "listeners[public]: would give its clients full access"),
+                Arguments.of(
+                        secured(Listener.plaintext("old", 9092).acceptOpen(), Listener.plaintext("other", 9094)),
+                        "listeners[other]: would give its clients full access"),
                 Arguments.of(secured(OUTSIDE).applications(ADMIN), "advertises addresses outside Kubernetes"),
                 Arguments.of(
                         secured(OUTSIDE.certificates(Certificates.secret("public")))
@@ -64,6 +74,14 @@ class OtherLoginsTest {
     @MethodSource("problems")
     void refused(KafkaCluster cluster, String problem) {
         assertThat(TestClusters.problems(cluster)).contains(problem);
+    }
+
+    @Test
+    void applicationsPreferTls() {
+        KafkaCluster cluster =
+                secured(WITHOUT_TLS, Listener.scram("safe", 9095)).applications(ADMIN);
+
+        assertThat(ApplicationFiles.of(Layout.of(cluster)).get("admin")).contains("client.security.protocol=SASL_SSL");
     }
 
     @Test

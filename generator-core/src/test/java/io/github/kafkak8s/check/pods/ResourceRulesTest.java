@@ -10,6 +10,7 @@ import io.github.kafkak8s.check.TestClusters;
 import io.github.kafkak8s.model.KRaft;
 import io.github.kafkak8s.model.KafkaCluster;
 import io.github.kafkak8s.model.Metrics;
+import io.github.kafkak8s.model.pod.ExtraContainer;
 import io.github.kafkak8s.model.pod.Image;
 import io.github.kafkak8s.model.pod.PodVolume;
 import io.github.kafkak8s.model.pod.Resources;
@@ -132,6 +133,15 @@ class ResourceRulesTest {
                         kraft().metrics(sidecar.resources(
                                 Resources.of(Cpu.cores(1), GI).cpuLimit(Cpu.millis(1)))),
                         "metrics.resources.cpuLimit: 1m is less than the request of 1. Use at least 1."));
+    }
+
+    @Test
+    void theEphemeralLimitOfAContainerNeedsOneOfKafka() {
+        Resources small = Resources.of(Cpu.millis(10), Size.mebibytes(64)).ephemeralStorageLimit(Size.mebibytes(10));
+
+        assertThat(TestClusters.problems(TestClusters.brokers(
+                        b -> b.container(ExtraContainer.of("a", Image.of("example.com/a:1"), small)))))
+                .contains("the limit of the container a would apply to the whole pod");
     }
 
     @Test

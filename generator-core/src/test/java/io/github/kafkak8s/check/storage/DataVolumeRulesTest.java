@@ -36,6 +36,10 @@ class DataVolumeRulesTest {
                         "brokers.storage: emptyDir with a replication factor of 1 loses all of a broker's records"
                                 + " when its pod is deleted. Use Storage.claim, more brokers, or acceptDataLoss()."),
                 arguments(
+                        brokers(b -> b.count(3).storage(Storage.emptyDir()))
+                                .coordination(KRaft.combined().voters(1)),
+                        "brokers.storage: emptyDir with a single voter loses all topics when the first pod is deleted. Use Storage.claim, 3 voters, or acceptDataLoss()."),
+                arguments(
                         zooKeeper(ZooKeeper.ensemble(1).storage(Storage.emptyDir())),
                         "coordination.storage: emptyDir with a single pod loses all metadata when that pod is"
                                 + " deleted. Use Storage.claim, 3 pods, or acceptDataLoss()."),

@@ -8,5 +8,5 @@ Warning: storage.persistent is false, so storage.attributesClassName has no effe
 {{- end }}
 [# part: restart-notes #]
 {{- if not $.Values.storage.persistent }}
-Warning: each pod restarts with an empty volume, so records without a replica on another broker are lost.
+Warning: each pod restarts with an empty volume, so records without a replica on another broker are lost. With a single controller, all topics are lost.
 {{- end }}

@@ -139,11 +139,24 @@ Added containers can also mount the volumes `config` and `data`, with `readOnly:
 {{- end }}
 {{- end }}
 {{- if concat (.command | default list) (.args | default list) | join " " | include "[= prefix =].isSecret" }}
-{{ $path }}.command: looks like a secret, and anyone who can read the release would see it. Use a variable with valueFrom, and refer to it as $(NAME)
+{{ $path }}.{{ .command | default list | join " " | include "[= prefix =].isSecret" | empty | ternary "args" "command" }}: looks like a secret, and anyone who can read the release would see it. Use a variable with valueFrom, and refer to it as $(NAME)
+{{- end }}
+{{- range .envFrom }}
+{{- if ne (values . | compact | len) (ternary 2 1 (not (empty .prefix))) }}
+{{ $path }}.envFrom: {{ toJson . }} needs exactly one source. Use secretRef or configMapRef, with a name
+{{- end }}
 {{- end }}
 {{- $names := list }}
+{{- $texts := list }}
 {{- range .env }}
 {{- $value := .value | default "" }}
+{{- $name := .name }}
+{{- range $texts }}
+{{- if and (gt . $name) (contains (print "$(" . ")") $value) }}
+{{ $path }}.env: {{ $name }} refers to {{ . }}, but the chart sorts variables by name, so the reference would stay as text. Write the value instead, or rename a variable
+{{- end }}
+{{- end }}
+{{- if not .valueFrom }}{{ $texts = append $texts .name }}{{ end }}
 {{- if has .name $names }}
 {{ $path }}.env: {{ .name }} is listed twice. Remove one
 {{- else if or (include "[= prefix =].isSecret" $value) (and (regexMatch `[= extraRules.secretName =]` .name) (not (trim $value | regexMatch `[= extraRules.harmless =]`))) }}
@@ -176,6 +189,9 @@ Added containers can also mount the volumes `config` and `data`, with `readOnly:
 {{- end }}
 {{- $names = append $names .name }}
 {{- include "[= prefix =].containerProblems" (list $path .) }}
+{{- if and (get ((.resources).limits | default dict) "ephemeral-storage") (not (get $.section.resources.limits "ephemeral-storage")) }}
+{{ $.path }}resources.limits.ephemeral-storage: is missing, so the limit of {{ $path }} would apply to the whole pod, and Kubernetes could evict the pod. Set both limits, or neither
+{{- end }}
 {{- include "[= prefix =].mountProblems" (list (print $path ".volumeMounts") .volumeMounts (list[% for path in extraRules.ofRuntime %] "[= path =]"[% endfor %]) $volumes $.readable) }}
 {{- range .volumeMounts }}{{ $mounted = append $mounted .name }}{{ end }}
 {{- range .ports }}
@@ -211,9 +227,11 @@ Added containers can also mount the volumes `config` and `data`, with `readOnly:
 {{- $path := index . 1 }}
 {{- range $index, $option := $section.jvmOptions }}
 {{- if or (include "[= prefix =].isSecret" .) (and (hasPrefix "-D" .) (regexFind "^[^=]*" . | regexMatch `[= extraRules.secretName =]`)) }}
-{{ $path }}jvmOptions.{{ $index }}: looks like a secret, and anyone who can read the release would see it. Mount a Secret with extraVolumes instead
+{{ $path }}jvmOptions[{{ $index }}]: looks like a secret, and anyone who can read the release would see it. Mount a Secret with extraVolumes instead
 {{- else if regexMatch `[= extraRules.options =]` . }}
 {{ $path }}jvmOptions: {{ . }} conflicts with the options that the chart sets, which include the G1 collector. Remove it. For the heap, logs and JMX, use the values heap, logConfiguration and metrics
+{{- else if regexMatch `^-X.*[0-9][KMGT]i$` . }}
+{{ $path }}jvmOptions: {{ . }} has a unit of Kubernetes, so the JVM would not start. Write {{ trimSuffix "i" . }}
 {{- end }}
 {{- end }}
 {{- with get $section.resources.limits "ephemeral-storage" }}
@@ -242,7 +260,7 @@ Added containers can also mount the volumes `config` and `data`, with `readOnly:
 [% if hasExternal and not pods.path %]
 {{- if .Values.externalAccess.enabled }}{{ $ports = concat $ports (list "external" (int .Values.externalAccess.port)) }}{{ end }}
 [% endif %]
-{{- include "[= prefix =].additionProblems" (dict "root" . "section" [= pods.section =] "path" "[= pods.path =]" "ports" $ports "containers" (list[% for name in pods.containers %] "[= name =]"[% endfor %]) "readable" (list[% for name in pods.readable %] "[= name =]"[% endfor %]) "taken" (list[% for path in pods.taken %] "[= path =]"[% endfor %])) }}
+{{- include "[= prefix =].additionProblems" (dict "root" . "section" [= pods.section =] "path" "[= pods.path =]" "ports" $ports "containers" (list[% for name in pods.containers %] "[= name =]"[% endfor %]) "readable" (list[% for name in pods.readable %] "[= name =]"[% endfor %]) "taken" (list[% if helm.isValue("metrics.existingConfigMap") %] "/etc/kafka-k8s-jmx-rules"[% endif %][% for path in pods.taken %] "[= path =]"[% endfor %])) }}
 [% endif %]
 {{- end }}
 [% endfor %]
@@ -250,8 +268,16 @@ Added containers can also mount the volumes `config` and `data`, with `readOnly:
 {{- with .Values.serviceAccount }}
 {{- if and .create (regexMatch (printf "^(default|%s-(controller|zookeeper|topics|certs|test-clients))$" $name) .name) }}
 serviceAccount.name: {{ .name }} is the name of another ServiceAccount. Use a different name, or set serviceAccount.create to false
+{{- else if gt (len .name) 253 }}
+serviceAccount.name: has {{ len .name }} characters, but Kubernetes allows 253. Use a shorter name
 {{- else if and .annotations (not .create) }}
 serviceAccount.annotations: have no effect, because the chart does not create the ServiceAccount. Remove them, or set serviceAccount.create to true
+{{- else if and .name (not .create) }}
+{{- $account := lookup "v1" "ServiceAccount" $.Release.Namespace .name }}
+{{- $marks := dig "metadata" "annotations" dict $account }}
+{{- if and (eq (get $marks "meta.helm.sh/release-name") $.Release.Name) (eq (dig "metadata" "labels" "app.kubernetes.io/component" "" $account) "broker") (ne (get $marks "helm.sh/resource-policy") "keep") }}
+serviceAccount.create: is false, so Helm would delete the ServiceAccount {{ .name }}, which the pods need. First annotate it with helm.sh/resource-policy=keep
+{{- end }}
 {{- end }}
 {{- end }}
 [% endif %]

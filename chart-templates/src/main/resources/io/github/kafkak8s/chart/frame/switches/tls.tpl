@@ -76,7 +76,7 @@ Each of these needs `tls.enabled`, because the brokers always log in to each oth
 | log in without TLS | `listeners.client.protocol: SASL_PLAINTEXT` | Also set `listeners.client.acceptOpen: true`. Use this only in a closed network. |
 | have certificates | `listeners.client.protocol: SSL` | The cluster's CA must sign them. A user's subject is `CN=NAME`, unless you set its `subject`. Companions cannot run. |
 | neither log in nor use TLS | `listeners.client.protocol: PLAINTEXT` | Also set `listeners.client.acceptOpen: true`. These clients have full access. |
-| support only PLAIN | `plainUsers` | Create a Secret with one key for each user. List each name in `users`, too. |
+| support only PLAIN | `plainUsers` | Create a Secret with one key for each user. List each name in `users`, too. A name with capitals, `_` or `.` can only be in `superUsers`. |
 [% if hasExternal %]
 | are outside Kubernetes | `externalAccess.protocol` | Their entries in `users` need `external: true`. The default protocol is `SASL_SSL`. |
 [% endif %]

@@ -14,6 +14,7 @@ config:
   replica.selector.class: org.apache.kafka.common.replica.RackAwareReplicaSelector
 ```
 
+To get one controller in each zone, install three brokers first, and add more brokers later.
 Every node needs the label `topology.kubernetes.io/zone`. On a running cluster, volumes stay in their zones, so turn on `strictSpread` only if the pods are already spread evenly.
 
 [# part: production #]

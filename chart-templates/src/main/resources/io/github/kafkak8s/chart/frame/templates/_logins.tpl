@@ -67,6 +67,8 @@ listeners.client.protocol: {{ $client.protocol }} needs tls.enabled, with which 
 {{- end }}
 {{- else if and (hasSuffix "PLAINTEXT" $client.protocol) (not $client.acceptOpen) }}
 listeners.client.protocol: with {{ $client.protocol }}, anyone who {{ eq $client.protocol "PLAINTEXT" | ternary "reaches the port can read, write and delete all records" "captures the traffic can read records and PLAIN passwords" }}. Remove this value. In a closed network, set listeners.client.acceptOpen to true
+{{- else if and (eq $client.protocol "PLAINTEXT") (has .Values.service.type (list "NodePort" "LoadBalancer")) }}
+service.type: {{ .Values.service.type }} would give anyone outside Kubernetes full access, because listeners.client.protocol is PLAINTEXT. Remove service.type
 {{- else if eq $client.protocol "SSL" }}
 {{- range $name, $companion := .Values.companions }}
 {{- if .enabled }}

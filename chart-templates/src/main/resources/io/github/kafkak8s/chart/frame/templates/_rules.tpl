@@ -53,7 +53,7 @@ Arguments: the value, its rule, its path, a context. With prune in the context, 
 {{- else if $rule.enum }}
 {{- $isListed := false }}
 {{- range $rule.enum }}{{ $isListed = or $isListed (eq (toJson .) (toJson $value)) }}{{ end }}
-{{- if not $isListed }}one of {{ without $rule.enum nil | toStrings | uniq | join ", " }}{{ end }}
+{{- if not $isListed }}one of {{ without $rule.enum nil "" | toStrings | uniq | join ", " }}{{ end }}
 {{- else if not (or (has $kind $types) (and $isNumber (has "integer" $types) (eq (floor $value) (float64 $value)))) }}
 {{- if and (eq (first $types) "string") (has $kind (list "number" "boolean")) (not (has "integer" $types)) }}a text in quotes{{ with $says }}: {{ . }}{{ end }}
 {{- else }}{{ $says | default (get (dict "object" "a map" "array" "a list" "string" "a text" "boolean" "true or false") (first $types)) | default "a whole number" }}

@@ -166,6 +166,8 @@ A Job raises the replication factor of {{ .name }} from {{ $old }} to {{ $new }}
 {{- range $user, $text := $rendered.data }}
 {{- $from := get $files $user | regexFind "(?m)^namespace=.*$" | trimPrefix "namespace=" | default $.Release.Namespace }}
 {{- $to := regexFind "(?m)^namespace=.*$" $text | trimPrefix "namespace=" | default $.Release.Namespace }}
+{{- $was := get $files $user | regexFind "(?m)^user=.*$" | trimPrefix "user=" }}
+{{- $is := regexFind "(?m)^user=.*$" $text | trimPrefix "user=" }}
 {{- $token := print "clients:" $user }}
 {{- $isMissing := and (ne $from $to) (ne $to $.Release.Namespace) }}
 {{- if $isMissing }}
@@ -176,6 +178,8 @@ A Job raises the replication factor of {{ .name }} from {{ $old }} to {{ $new }}
 {{- $problems = printf "the namespace %s of %s does not exist, so the upgrade would fail halfway. Create the namespace, or correct its name" $to $user | append $problems }}
 {{- else if and (hasKey $files $user) (ne $from $to) (not (has $token ($.Values.acceptedChanges | default list))) }}
 {{- $problems = printf "%s.namespace: changes from %s to %s, so Helm would delete the Secret with the password of running clients. To keep the password, copy it to a Secret in %s, and set passwordSecret. Then add %s to %sacceptedChanges" (print "[= "users" if helm.isSwitch("tls.enabled") else "applications" =][" $user "]") $from $to $to $token $values | append $problems }}
+{{- else if and $was $is (ne $was $is) (not (has $token ($.Values.acceptedChanges | default list))) }}
+{{- $problems = printf "%s: logs in as %s instead of %s, so its running clients would lose their permissions. Add a new entry instead, and remove this one later. To change it anyway, add %s to %sacceptedChanges" (print "[= "users" if helm.isSwitch("tls.enabled") else "applications" =][" $user "]") $is $was $token $values | append $problems }}
 {{- end }}
 {{- end }}
 [% endif %]

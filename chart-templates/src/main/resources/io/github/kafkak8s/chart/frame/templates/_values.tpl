@@ -15,6 +15,12 @@ Argument: the root.
 {{- $values := omit .Values "kafka-k8s-programs" | deepCopy }}
 {{- $refused := include "[= prefix =].umbrellaKeys" (list $values $known) }}
 {{- include "[= prefix =].refuseManyTopics" ($values.topics | default list) }}
+{{- /* Older charts accepted these keys of other charts in any empty form. */}}
+{{- range $section := list $values (get $values "controller") }}
+{{- range $key := ternary (list "extraVolumes" "extraVolumeMounts" "initContainers" "sidecars") list (kindIs "map" $section) }}
+{{- if and (hasKey $section $key) (has (get $section $key | toJson) (list `""` "{}")) }}{{ $_ := set $section $key list }}{{ end }}
+{{- end }}
+{{- end }}
 {{- $old := dict }}
 {{- include "[= prefix =].oldLayout" (list $values $old) }}
 {{- $rules := .Files.Get "allowed-values.json" | required "allowed-values.json is missing. Copy the whole folder of the chart" | fromJson }}
