@@ -4,8 +4,17 @@ defaults:
   acceptedChanges: []
   affinity: {}
   clusterDomain: cluster.local
+  clusterId: ""
   commonAnnotations: {}
   commonLabels: {}
+  companions.kafbatUi.enabled: false
+  companions.kafbatUi.image.digest: ""
+  companions.kafbatUi.image.pullPolicy: IfNotPresent
+  companions.kafbatUi.image.registry: ghcr.io
+  companions.kafbatUi.image.repository: kafbat/kafka-ui
+  companions.kafbatUi.image.tag: v1.5.0
+  companions.kafbatUi.loginSecret: ""
+  companions.kafbatUi.peers: []
   companions.kafkaExporter.enabled: false
   companions.kafkaExporter.image.digest: ""
   companions.kafkaExporter.image.pullPolicy: IfNotPresent
@@ -15,13 +24,20 @@ defaults:
   config: {}
   controller.affinity: {}
   controller.enabled: false
+  controller.extraVolumeMounts: []
+  controller.extraVolumes: []
+  controller.initContainers: []
+  controller.jvmOptions: []
   controller.nodeSelector: {}
   controller.podAntiAffinity: preferred
   controller.replicaCount: 3
   controller.resources.limits.cpu: ""
+  controller.resources.limits.ephemeral-storage: ""
   controller.resources.limits.memory: 768Mi
   controller.resources.requests.cpu: 100m
+  controller.resources.requests.ephemeral-storage: ""
   controller.resources.requests.memory: ""
+  controller.sidecars: []
   controller.storage.attributesClassName: ""
   controller.storage.className: ""
   controller.storage.size: 1Gi
@@ -45,8 +61,11 @@ defaults:
   externalAccess.loadBalancerClass: ""
   externalAccess.peers: []
   externalAccess.port: 9094
+  externalAccess.protocol: ""
   externalAccess.type: LoadBalancer
   extraObjects: []
+  extraVolumeMounts: []
+  extraVolumes: []
   finalizedVersion: ""
   fullnameOverride: ""
   global.defaultStorageClass: ""
@@ -60,11 +79,16 @@ defaults:
   image.repository: apache/kafka
   image.tag: 4.4.0
   imagePullSecrets: []
+  initContainers: []
   ipFamilies: []
   ipFamilyPolicy: ""
+  jvmOptions: []
   leavingBrokers: 0
+  listeners.client.acceptOpen: false
   listeners.client.peers:
   - podSelector: {}
+  listeners.client.port: 9092
+  listeners.client.protocol: ""
   logConfiguration: ""
   logFormat: TEXT
   logLevel: INFO
@@ -93,24 +117,42 @@ defaults:
   networkPolicy.enabled: true
   nodeSelector: {}
   openshift: false
+  plainUsers.existingSecret: ""
+  plainUsers.names: []
   podAnnotations: {}
   podAntiAffinity: preferred
   podDisruptionBudget.enabled: true
   podLabels: {}
+  podSecurityContext.fsGroup: 1000
+  podSecurityContext.runAsGroup: 1000
+  podSecurityContext.runAsUser: 1000
   priorityClassName: ""
+  rack.enabled: false
+  rack.image.digest: ""
+  rack.image.pullPolicy: IfNotPresent
+  rack.image.registry: docker.io
+  rack.image.repository: alpine/kubectl
+  rack.image.tag: 1.34.1
   rebalancing: ""
   replicaCount: 3
   resources.limits.cpu: ""
+  resources.limits.ephemeral-storage: ""
   resources.limits.memory: 768Mi
   resources.requests.cpu: 100m
+  resources.requests.ephemeral-storage: ""
   resources.requests.memory: ""
   service.annotations: {}
+  service.name: ""
   serviceAccount.annotations: {}
+  serviceAccount.create: true
+  serviceAccount.name: ""
   serviceMesh: none
+  sidecars: []
   storage.attributesClassName: ""
   storage.className: ""
   storage.persistent: true
   storage.size: 1Gi
+  strictSpread: false
   superUsers: []
   supportPodAnnotations: {}
   supportPodLabels: {}
@@ -125,16 +167,19 @@ defaults:
   topics: []
   topologySpread: true
   users: []
+  voters: 0
 described:
   podAnnotations: {}
   podLabels: {}
-digest: v7ecab8fb37de
+digest: vb97280703edc
 mayBeEmpty:
+- companions.kafbatUi.image.registry
 - companions.kafkaExporter.image.registry
 - image.registry
 - listeners.client.peers
 - metrics.image.registry
 - networkPolicy.egress.apiServer
+- rack.image.registry
 openIfPublished:
 - listeners.client.peers
 otherCharts:
@@ -192,6 +237,10 @@ otherCharts:
   - hint: "Remove it, because an autoscaler would stop brokers without moving their records"
     keys: "(broker|controller)[.]autoscaling"
   - accepted: "=kraft"
+    hint: "This chart runs no ZooKeeper servers. Remove it. To keep the records of a running cluster, see the takeover guide of kafka-k8s"
+    keys: "kraft[.]enabled"
+    when: "zookeeper=false"
+  - accepted: "=kraft"
     hint: "The Java description chooses between KRaft and ZooKeeper, and has chosen differently. Remove it"
     keys: "kraft[.]enabled"
   - accepted: "=zookeeper"
@@ -203,6 +252,10 @@ otherCharts:
   - hint: "This chart runs no ZooKeeper servers. Remove it. To keep the records of a running cluster, see the takeover guide of kafka-k8s"
     keys: "(zookeeper|cp-zookeeper|externalZookeeper|zookeeperChrootPath|zookeeperConnectionTimeoutMs)|(auth|sasl|tls)[.]zookeeper"
     when: "zookeeper=false"
+  - hint: "Set clusterId to VALUE. The ID alone does not keep the records of a running cluster. For that, see the takeover guide of kafka-k8s"
+    keys: "kraft[.]clusterId"
+  - hint: "Remove it. To keep the cluster ID, copy the ID from the Secret to clusterId"
+    keys: "existingKraftSecret|kraft[.](existingSecret|existingClusterIdSecret)"
   - hint: "The chart sets the ids and the quorum. Remove it. To keep the records of a running cluster, see the takeover guide of kafka-k8s"
     keys: "(clusterId|existingKraftSecret|kraftVersion|minId|minBrokerId|nodeIdOffset)|kraft([.][^.]+)?|(broker|controller)[.](minId|quorumBootstrapServers)"
   - accepted: "=storage.persistent"
@@ -213,6 +266,18 @@ otherCharts:
     keys: "(|singleBroker[.])persistence[.]enabled"
   - accepted: "=storage.persistent"
     keys: "(|broker[.]|controller[.]|singleBroker[.]|cluster[.]brokers[.]|cluster[.]controllers[.])persistence[.]enabled"
+  - hint: "These pods stored only metadata. Set controller.storage.size to VALUE"
+    keys: "(controller|cluster[.]controllers)[.]persistence[.]size"
+    when: "records=brokers"
+  - hint: "These pods stored only metadata. Set controller.storage.className to VALUE"
+    keys: "(controller|cluster[.]controllers)[.]persistence[.]storageClass"
+    when: "records=brokers"
+  - hint: "Remove it. These pods stored only metadata, so do not use their sizes for the brokers"
+    keys: "(controller|cluster[.]controllers)[.](persistence[.]size|persistence[.]storageClass|heapOpts|resourcesPreset)"
+    when: "records=brokers"
+  - hint: "Both your controllers and your brokers stored records. Set storage.size to the larger of their two sizes, which are 8Gi by default"
+    keys: "(broker|controller)[.]persistence[.]size"
+    when: "records=both"
   - hint: "If these pods stored your records, as Bitnami's do by default, set storage.size to VALUE. Only dedicated controllers use controller.storage.size"
     keys: "(controller|cluster[.]controllers)[.]persistence[.]size"
   - hint: "If these pods stored your records, as Bitnami's do by default, set storage.className to VALUE. Only dedicated controllers use controller.storage.className"
@@ -311,19 +376,35 @@ otherCharts:
     keys: "image[.]pullSecrets"
   - accepted: jvm
     keys: runtime
+  - hint: "Use fullnameOverride, which is the whole name of the cluster. To keep the address of the clients, set service.name"
+    keys: nameOverride
   - hint: "Use fullnameOverride, which is the whole name of the cluster"
     keys: nameOverride
   - hint: "Remove it, and choose the namespace with helm --namespace"
     keys: namespaceOverride
-  - hint: "If these pods stored your records, as Bitnami's do by default, set heap to a size such as 4Gi. The heap of dedicated controllers follows from controller.resources"
+  - hint: "If these pods stored your records, as Bitnami's do by default, set heap to the size after -Xmx, such as 4Gi for 4g, and resources.limits.memory to at least twice that size. The heap of dedicated controllers follows from controller.resources"
     keys: "controller[.]heapOpts"
-  - hint: "Set heap to a size such as 4Gi. Without that value, the heap follows from resources.limits.memory"
+  - hint: "Set heap to the size after -Xmx, such as 4Gi for 4g, and resources.limits.memory to at least twice that size"
     keys: "(|broker[.]|controller[.])heapOpts|heapOptions"
   - accepted: none
     hint: "For the pods that store records, set resources.requests.cpu and resources.limits.memory"
     keys: "(|broker[.]|controller[.])resourcesPreset"
+  - hint: "For the pods that store records, use extraVolumes at the top level"
+    keys: "(broker|controller)[.]extraVolumes"
+  - hint: "For the pods that store records, use extraVolumeMounts at the top level"
+    keys: "(broker|controller)[.]extraVolumeMounts"
+  - hint: "For the pods that store records, use initContainers at the top level"
+    keys: "(broker|controller)[.]initContainers|extraInitContainers"
+  - hint: "For the pods that store records, use sidecars at the top level"
+    keys: "(broker|controller)[.]sidecars"
   - hint: "The chart sets only CPU and memory. Remove it"
     keys: "(|controller[.])resources[.](requests|limits)[.]ephemeral-storage"
+  - hint: "These pods stored only metadata. Use controller.resources"
+    keys: "cluster[.]controllers[.]resources"
+    when: "records=brokers"
+  - hint: "Remove it. These pods stored only metadata, so do not use their sizes for the brokers"
+    keys: "(controller|cluster[.]controllers)[.]resources"
+    when: "records=brokers"
   - hint: "If these pods stored your records, use resources. Only dedicated controllers use controller.resources"
     keys: "cluster[.]controllers[.]resources"
   - hint: "For the pods that store records, use resources at the top level"
@@ -344,14 +425,32 @@ otherCharts:
     keys: "(|broker[.]|controller[.])podAntiAffinityPreset"
   - hint: "For the pods that store records, use nodeSelector, or affinity as in a pod spec"
     keys: "(|broker[.]|controller[.])(podAffinityPreset|nodeAffinityPreset)"
+  - hint: "For whenUnsatisfiable: DoNotSchedule over zones, set strictSpread to true. For ScheduleAnyway, set topologySpread to true"
+    keys: "(|broker[.]|controller[.])topologySpreadConstraints"
   - hint: "To spread the brokers over zones, set topologySpread to true"
     keys: "(|broker[.]|controller[.])topologySpreadConstraints"
+  - hint: "Use env, which is a map such as {TZ: Etc/UTC}. Move settings of Kafka to config, and the options in KAFKA_OPTS to jvmOptions"
+    keys: "(|broker[.]|controller[.])extraEnvVars|(extraEnv|customEnv)"
   - hint: "Use env, which is a map such as {TZ: Etc/UTC}. Move variables that are settings of Kafka to config"
     keys: "(|broker[.]|controller[.])extraEnvVars|(extraEnv|customEnv)"
   - hint: "Copy the variables to env, or name a Secret in envFromSecrets"
     keys: "(|broker[.]|controller[.])extraEnvVarsCM"
   - hint: "Add the name to the list envFromSecrets"
     keys: "(|broker[.]|controller[.])extraEnvVarsSecret"
+  - accepted: "true"
+    keys: "(|broker[.]|controller[.])(podSecurityContext|containerSecurityContext)[.]enabled"
+  - accepted: "true"
+    keys: "podSecurityContext[.]runAsNonRoot"
+  - accepted: runtimedefault
+    keys: "podSecurityContext[.]seccompProfile[.]type"
+  - hint: "Set podSecurityContext.runAsUser to VALUE"
+    keys: "(broker|controller)[.]podSecurityContext[.]runAsUser|(|broker[.]|controller[.])containerSecurityContext[.]runAsUser|securityContext[.]runAsUser"
+  - hint: "Set podSecurityContext.runAsGroup to VALUE"
+    keys: "(broker|controller)[.]podSecurityContext[.]runAsGroup|(|broker[.]|controller[.])containerSecurityContext[.]runAsGroup|securityContext[.]runAsGroup"
+  - hint: "Set podSecurityContext.fsGroup to VALUE"
+    keys: "(broker|controller)[.]podSecurityContext[.]fsGroup|securityContext[.]fsGroup"
+  - hint: "Remove it. Only the IDs in podSecurityContext can change. On OpenShift, set openshift to true"
+    keys: "(|broker[.]|controller[.])(podSecurityContext|containerSecurityContext)|securityContext|podSecurityContext[.](fsGroupChangePolicy|runAsNonRoot|seLinuxOptions|seccompProfile|supplementalGroups|sysctls)"
   - hint: "The security context is fixed. Remove it. On OpenShift, set openshift to true"
     keys: "(|broker[.]|controller[.])(podSecurityContext|containerSecurityContext)|securityContext"
   - hint: "The chart has its own probes. Remove it"
@@ -387,6 +486,8 @@ otherCharts:
   - accepted: "sasl_ssl,sasl_tls"
     keys: "(listeners[.]client[.]protocol|auth[.]clientProtocol)"
     when: "tls.enabled=true"
+  - hint: "Set tls.enabled to true, and listeners.client.protocol to SASL_PLAINTEXT for sasl, SASL_SSL for sasl_tls, SSL for mtls, or PLAINTEXT. List your clients in users"
+    keys: "auth[.]clientProtocol"
   - hint: "is VALUE, but tls.enabled chooses the protocol: PLAINTEXT if false, and SASL_SSL with SCRAM-SHA-512 if true. Remove it. To keep logins or encryption, set tls.enabled to true, and list your clients in users"
     keys: "(listeners[.]client[.]protocol|auth[.]clientProtocol)"
   - hint: "is VALUE, but the Java description chooses the protocols. Remove it. The chart's values.yaml names the protocol of each listener"
@@ -403,14 +504,25 @@ otherCharts:
     keys: "listeners[.]client[.]name"
   - accepted: "=client.port"
     keys: "listeners[.]client[.](containerPort|port)|(containerPorts|service[.]ports)[.]client|service[.]port"
+  - accepted: "=listeners.client.port"
+    hint: "Set listeners.client.port to VALUE"
+    keys: "listeners[.]client[.]containerPort|(containerPorts|service[.]ports)[.]client|service[.]port"
   - accepted: "=tls.enabled"
     keys: "tls[.]enabled"
+  - hint: "If clients outside Kubernetes connect, set externalAccess.protocol to VALUE. Otherwise, remove it"
+    keys: "listeners[.]external[.]protocol"
+  - hint: "Remove it. For client certificates, set tls.enabled to true, and listeners.client.protocol or externalAccess.protocol to SSL"
+    keys: "listeners[.](client|external)[.]sslClientAuth|tls[.](clientAuth|sslClientAuth)"
   - hint: "The chart sets the listeners and their addresses. Remove it. For clients outside Kubernetes, use externalAccess.enabled"
     keys: "listeners[.]external[.](protocol|name|containerPort|sslClientAuth)|(advertisedListeners|listeners[.]advertisedListeners|auth[.]externalClientProtocol)"
   - hint: "is a text or a list, but this chart expects a map, and sets the listeners itself. Remove it"
     keys: "listeners$"
   - hint: "The chart sets the listeners, their ports and their addresses. Remove it"
     keys: "listeners[.](client|controller|interbroker|interBroker|external)[.](protocol|name|containerPort|port|sslClientAuth)|listeners[.](advertisedListeners|extraListeners|overrideListeners|securityProtocolMap)|(advertisedListeners|listenerSecurityProtocolMap|interBrokerListenerName|containerPorts)|service[.](port|ports|internalPort|externalPort)"
+  - hint: "Remove it. With tls.enabled, users log in with SCRAM-SHA-512. For clients that need PLAIN, use plainUsers"
+    keys: "sasl[.]enabledMechanisms|auth[.](saslMechanisms|sasl[.]mechanisms)"
+  - hint: "Remove it, set tls.enabled to true, and list logins in users. For logins without TLS, set listeners.client.protocol to SASL_PLAINTEXT. For PLAIN, use plainUsers. Passwords are in Secrets, not in values"
+    keys: "(sasl[.]client|auth[.]jaas|auth[.]sasl[.]jaas)|auth[.](clientUser|clientPassword|externalUser|externalPassword|existingSecret|client)|sasl[.]existingSecret"
   - hint: "Remove it, set tls.enabled to true, and list logins in users. Passwords are in Secrets, not in values"
     keys: "(sasl[.]client|auth[.]jaas|auth[.]sasl[.]jaas)|auth[.](clientUser|clientPassword|externalUser|externalPassword|existingSecret|client)|sasl[.]existingSecret"
   - hint: "is a text, but this chart expects a list. Write each name as an entry of superUsers, without the \"User:\" prefix"
@@ -512,6 +624,10 @@ otherCharts:
     keys: cp-kafka
   - accepted: "false"
     keys: "(diagnosticMode|serviceBindings|brokerRackAwareness)[.]enabled"
+  - hint: "Without racks, one zone can hold all replicas of a partition. To keep racks, remove it, and set rack.enabled to true"
+    keys: "(brokerRackAwareness|brokerRackAssignment|brokerRackAssignmentApiVersion)"
+  - hint: "Remove it. The Java description chooses the racks. Without racks, one zone can hold all replicas of a partition"
+    keys: "(brokerRackAwareness|brokerRackAssignment|brokerRackAssignmentApiVersion)"
   - hint: "The chart has its own init containers. Remove it"
     keys: "defaultInitContainers([.][^.]+)?"
 renamed:
@@ -525,6 +641,8 @@ renamed:
   - image.pullPolicy
   - metrics.image.pullPolicy
   - companions.kafkaExporter.image.pullPolicy
+  - companions.kafbatUi.image.pullPolicy
+  - rack.image.pullPolicy
   networkPolicy.clientPeers:
   - listeners.client.peers
   resources.cpu:
@@ -537,6 +655,11 @@ types:
   affinity: map
   commonAnnotations: texts
   commonLabels: texts
+  companions.kafbatUi.enabled: flag
+  companions.kafbatUi.image.pullPolicy:
+  - IfNotPresent
+  - Always
+  - Never
   companions.kafkaExporter.enabled: flag
   companions.kafkaExporter.image.pullPolicy:
   - IfNotPresent
@@ -545,15 +668,49 @@ types:
   config: map
   controller.affinity: map
   controller.enabled: flag
+  controller.extraVolumeMounts:
+    readOnly: flag
+  controller.extraVolumes:
+    configMap: map
+    emptyDir: map
+    persistentVolumeClaim: map
+    secret: map
+  controller.initContainers:
+    args: {}
+    command: {}
+    env:
+      valueFrom: map
+    envFrom:
+      secretRef: map
+    ports:
+      containerPort: integer
+    resources: map
+    volumeMounts:
+      readOnly: flag
+  controller.jvmOptions: {}
   controller.nodeSelector: texts
   controller.podAntiAffinity:
   - required
   - preferred
   - none
   controller.replicaCount: integer
+  controller.resources.limits.ephemeral-storage: bytes
   controller.resources.limits.memory: bytes
   controller.resources.memory: bytes
+  controller.resources.requests.ephemeral-storage: bytes
   controller.resources.requests.memory: bytes
+  controller.sidecars:
+    args: {}
+    command: {}
+    env:
+      valueFrom: map
+    envFrom:
+      secretRef: map
+    ports:
+      containerPort: integer
+    resources: map
+    volumeMounts:
+      readOnly: flag
   controller.storage.size: bytes
   controller.tolerations:
     tolerationSeconds: integer
@@ -572,11 +729,23 @@ types:
   externalAccess.firstNodePort: integer
   externalAccess.labels: texts
   externalAccess.port: integer
+  externalAccess.protocol:
+  - ""
+  - SSL
+  - SASL_PLAINTEXT
+  - SASL_SSL
   externalAccess.type:
   - LoadBalancer
   - NodePort
   - Addresses
   extraObjects: {}
+  extraVolumeMounts:
+    readOnly: flag
+  extraVolumes:
+    configMap: map
+    emptyDir: map
+    persistentVolumeClaim: map
+    secret: map
   global.imagePullSecrets: {}
   heap: bytes
   image.pullPolicy:
@@ -588,8 +757,29 @@ types:
   - Always
   - Never
   imagePullSecrets: {}
+  initContainers:
+    args: {}
+    command: {}
+    env:
+      valueFrom: map
+    envFrom:
+      secretRef: map
+    ports:
+      containerPort: integer
+    resources: map
+    volumeMounts:
+      readOnly: flag
   ipFamilies: {}
+  jvmOptions: {}
   leavingBrokers: integer
+  listeners.client.acceptOpen: flag
+  listeners.client.port: integer
+  listeners.client.protocol:
+  - ""
+  - SASL_PLAINTEXT
+  - SSL
+  - PLAINTEXT
+  - SASL_SSL
   logFormat:
   - TEXT
   - JSON
@@ -618,6 +808,7 @@ types:
   networkPolicy.enabled: flag
   nodeSelector: texts
   openshift: flag
+  plainUsers.names: {}
   podAnnotations: texts
   podAntiAffinity:
   - required
@@ -625,20 +816,44 @@ types:
   - none
   podDisruptionBudget.enabled: flag
   podLabels: texts
+  podSecurityContext.fsGroup: integer
+  podSecurityContext.runAsGroup: integer
+  podSecurityContext.runAsUser: integer
+  rack.enabled: flag
+  rack.image.pullPolicy:
+  - IfNotPresent
+  - Always
+  - Never
   rebalancing: bytes
   replicaCount: integer
+  resources.limits.ephemeral-storage: bytes
   resources.limits.memory: bytes
   resources.memory: bytes
+  resources.requests.ephemeral-storage: bytes
   resources.requests.memory: bytes
   service.annotations: texts
   serviceAccount.annotations: texts
+  serviceAccount.create: flag
   serviceMesh:
   - none
   - istio-ambient
   - istio-sidecar
   - linkerd
+  sidecars:
+    args: {}
+    command: {}
+    env:
+      valueFrom: map
+    envFrom:
+      secretRef: map
+    ports:
+      containerPort: integer
+    resources: map
+    volumeMounts:
+      readOnly: flag
   storage.persistent: flag
   storage.size: bytes
+  strictSpread: flag
   superUsers: {}
   supportPodAnnotations: texts
   supportPodLabels: texts
@@ -660,8 +875,11 @@ types:
   users:
     consumes: {}
     describes: {}
+    external: flag
+    fullAccess: flag
     groups: {}
     owns: {}
     produces: {}
     quota: map
     transactionalIds: {}
+  voters: integer

@@ -1,13 +1,8 @@
-{{- /*
-The question whether an upgrade lacks the values of the release; else nothing. A chart cannot see which values are missing, only which have
-their default. If the defaults are for a laptop, shrinking to them is a problem of its own. For other values, the question only precedes
-a problem that says to keep them. Argument: that of "changes"; its problems.
-*/}}
 {{- define "kafka-k8s.kafka.forgotten" -}}
 {{- $root := (first .).root }}
 {{- $values := include "kafka-k8s.kafka.valuesPath" $root }}
 {{- $defaults := dict }}
-{{- range $path, $default := ($root.Files.Get "known-values.yaml" | fromYaml).defaults }}
+{{- range $path, $default := ($root.Files.Get "known-values.yaml" | include "kafka-k8s.kafka.validYaml" | fromYaml).defaults }}
 {{- $value := $root.Values }}
 {{- range splitList "." $path }}{{ $value = get ($value | default dict) . }}{{ end }}
 {{- if eq (toJson $value) (toJson $default) }}{{ $_ := set $defaults $path $default }}{{ end }}
@@ -20,7 +15,6 @@ a problem that says to keep them. Argument: that of "changes"; its problems.
 {{- $section := ternary "" "controller." (eq $component "broker") }}
 {{- $resources := (first $running.set.spec.template.spec.containers).resources | default dict }}
 {{- $memory := dig "limits" "memory" "0" $resources }}
-{{- /* If the pods are gone too, only their heap shows their memory, which is at least twice as large. */}}
 {{- $heap := regexFind "-Xms[0-9]+" (get ($running.files | default dict) "start.sh") | trimPrefix "-Xms" | int }}
 {{- if gt (mul $heap 2097152) (include "kafka-k8s.kafka.bytes" $memory | int64) }}{{ $memory = printf "%dMi or more" (mul $heap 2) }}{{ end }}
 {{- $size := $running.set.claimSize }}
@@ -33,7 +27,6 @@ a problem that says to keep them. Argument: that of "changes"; its problems.
 {{- range $path, $before := $sizes }}
 {{- with and $before (get $defaults (print $section $path)) }}
 {{- $unit := ternary "kafka-k8s.kafka.millis" "kafka-k8s.kafka.bytes" (hasSuffix ".cpu" $path) }}
-{{- /* Less than twice the default was no size for production. */}}
 {{- if ge (toString $before | trimSuffix " or more" | include $unit | int64) (include $unit . | mul 2) }}
 {{- $resets = append $resets (printf "%s%s%s from %v to %v" $values $section $path $before .) }}
 {{- end }}
@@ -59,10 +52,6 @@ a problem that says to keep them. Argument: that of "changes"; its problems.
 {{- end }}
 {{- end }}
 
-{{- /*
-Why old and new pods could not connect, and what avoids a break. Argument: what the pods use before and after; what of that the new and the
-old pods lack; the release; what comes before the names of values.
-*/}}
 {{- define "kafka-k8s.kafka.otherTls" -}}
 {{- $values := last . }}
 {{- $hadTls := contains " SSL" (join "," (first .)) }}
@@ -79,7 +68,6 @@ old pods lack; the release; what comes before the names of values.
 {{- end }}
 {{- end }}
 
-{{- /* A problem with the steps that stop all pods at once. Argument: that of "changes"; why the pods must stop; the other harms. */}}
 {{- define "kafka-k8s.kafka.fullStop" -}}
 {{- $root := (first .).root }}
 {{- $why := index . 1 }}
@@ -93,7 +81,6 @@ old pods lack; the release; what comes before the names of values.
 {{- end }}
 {{- $options := printf "-n %s --ignore-not-found" $root.Release.Namespace }}
 {{- $command := printf "kubectl delete statefulset --cascade=orphan %s %s && kubectl delete pod %s %s" $options (join " " $sets) $options (join " " $pods) }}
-{{- /* New pods would start with the old certificate, and never load that of the new issuer. */}}
 {{- if regexMatch "from Certificates of (Cluster)?Issuer .* to Certificates of (Cluster)?Issuer " $why }}
 {{- $command = printf "%s && kubectl delete certificate,secret %s %s-tls" $command $options (include "kafka-k8s.kafka.fullname" $root) }}
 {{- end }}

@@ -1,7 +1,3 @@
-{{- /*
-What harms data or clients and is not accepted, and what Kubernetes would refuse, as a JSON array. Argument: the StatefulSets before and
-after by name, each with the files of its pods, their static volumes, NetworkPolicy and Services; the brokers that a Job empties; the root.
-*/}}
 {{- define "kafka-k8s.kafka.changes" -}}
 {{- $harms := list }}
 {{- $refused := list }}
@@ -9,8 +5,8 @@ after by name, each with the files of its pods, their static volumes, NetworkPol
 {{- $values := include "kafka-k8s.kafka.valuesPath" .root }}
 {{- $anew := "To change it, install a second release and copy the topics" }}
 {{- $stop := "" }}
-{{- $quorum := include "kafka-k8s.kafka.quorum" .before | fromJson }}
-{{- $next := include "kafka-k8s.kafka.quorum" .after | fromJson }}
+{{- $quorum := include "kafka-k8s.kafka.quorum" .before | mustFromJson }}
+{{- $next := include "kafka-k8s.kafka.quorum" .after | mustFromJson }}
 {{- $from := include "kafka-k8s.kafka.phase" .before }}
 {{- $to := include "kafka-k8s.kafka.phase" .after }}
 {{- $step := print $from $to }}
@@ -31,13 +27,13 @@ after by name, each with the files of its pods, their static volumes, NetworkPol
 {{- $harms = append $harms (list "coordination" $release.Name (printf "would change from %s to %s. The cluster would start without your topics. %s" $quorum.kind $next.kind $instead)) }}
 {{- end }}
 {{- else if and $quorum.set (eq $quorum.set $next.set) (ne (toJson $quorum.members) (toJson $next.members)) }}
-{{- $harms = append $harms (include "kafka-k8s.kafka.voters" (list $quorum $values $next) | fromJsonArray) }}
+{{- $harms = append $harms (include "kafka-k8s.kafka.voters" (list $quorum $.root (get $.before $next.set) (get $.after $next.set) $next) | mustFromJson) }}
 {{- end }}
 {{- range $name, $running := .before }}
 {{- $rendered := get $.after $name }}
 {{- if $rendered }}
-{{- $old := include "kafka-k8s.kafka.facts" $running | fromJson }}
-{{- $new := include "kafka-k8s.kafka.facts" $rendered | fromJson }}
+{{- $old := include "kafka-k8s.kafka.facts" $running | mustFromJson }}
+{{- $new := include "kafka-k8s.kafka.facts" $rendered | mustFromJson }}
 {{- $both := min $old.replicas $new.replicas | int }}
 {{- range list
   (list "cluster-id" "cluster-id" $release.Name "cluster id" "" "Kafka rejects data with a different cluster id, so restarted pods would fail")
@@ -50,7 +46,6 @@ after by name, each with the files of its pods, their static volumes, NetworkPol
 {{- $from := get $old (first .) }}
 {{- $to := get $new (first .) }}
 {{- if eq "node-ids" (first .) }}
-{{- /* Claims alone do not show their ids. */}}
 {{- $from = ternary (slice $old.ids 0 $both | join ", ") "" (not (empty (or $running.files $running.set.spec.selector))) }}
 {{- $to = slice $new.ids 0 $both | join ", " }}
 {{- end }}
@@ -59,18 +54,17 @@ after by name, each with the files of its pods, their static volumes, NetworkPol
 {{- $harms = append $harms (list (index . 1) (index . 2) (printf "%s would change from %s to %s. %s" (index . 3) $from $to (last .))) }}
 {{- end }}
 {{- end }}
-{{- /* Controllers vote already while brokers still have their metadata from ZooKeeper. */}}
 {{- if and $old.early (ne $old.voters $new.voters) }}
-{{- $voters := include "kafka-k8s.kafka.quorum" (dict $name $running) | fromJson }}
-{{- $others := include "kafka-k8s.kafka.quorum" (dict $name $rendered) | fromJson }}
-{{- $harms = append $harms (include "kafka-k8s.kafka.voters" (list $voters $values $others) | fromJsonArray) }}
+{{- $voters := include "kafka-k8s.kafka.quorum" (dict $name $running) | mustFromJson }}
+{{- $others := include "kafka-k8s.kafka.quorum" (dict $name $rendered) | mustFromJson }}
+{{- $harms = append $harms (include "kafka-k8s.kafka.voters" (list $voters $.root $running $rendered $others) | mustFromJson) }}
 {{- end }}
-{{- $harms = include "kafka-k8s.kafka.clients" (dict "before" $running "after" $rendered "name" $name "namespace" $release.Namespace "values" $values "root" $.root) | fromJsonArray | concat $harms }}
+{{- $harms = include "kafka-k8s.kafka.clients" (dict "before" $running "after" $rendered "name" $name "namespace" $release.Namespace "values" $values "root" $.root) | mustFromJson | concat $harms }}
 {{- $lacks := list }}
 {{- $needs := list }}
 {{- if and $old.offers $new.offers (eq $quorum.kind $next.kind) }}
-{{- $lacks = include "kafka-k8s.kafka.missing" (list $old.uses $new.offers) | fromJsonArray }}
-{{- $needs = include "kafka-k8s.kafka.missing" (list $new.uses $old.offers) | fromJsonArray }}
+{{- $lacks = include "kafka-k8s.kafka.missing" (list $old.uses $new.offers) | mustFromJson }}
+{{- $needs = include "kafka-k8s.kafka.missing" (list $new.uses $old.offers) | mustFromJson }}
 {{- end }}
 {{- if or $lacks $needs }}
 {{- $stop = include "kafka-k8s.kafka.otherTls" (list $old.uses $new.uses $lacks $needs $release.Name $values) }}
@@ -80,25 +74,26 @@ after by name, each with the files of its pods, their static volumes, NetworkPol
 {{- if eq "broker" (get $rendered.set.metadata.labels "app.kubernetes.io/component") }}
 {{- $count := sub $old.replicas $new.replicas }}
 {{- $instead = printf "First keep %sreplicaCount at %d, and set %sleavingBrokers to %d and %srebalancing to 50Mi, so that a Job moves the replicas" $values (int $old.replicas) $values $count $values }}
-{{- $factor := get (include "kafka-k8s.kafka.properties" $running.files | fromJson) "default.replication.factor" | default "1" | int }}
+{{- $factor := get (include "kafka-k8s.kafka.properties" $running.files | mustFromJson) "default.replication.factor" | default "1" | int }}
 {{- $brokers := 0 }}
 {{- range $.after }}
-{{- $others := include "kafka-k8s.kafka.facts" . | fromJson }}
+{{- $others := include "kafka-k8s.kafka.facts" . | mustFromJson }}
 {{- if $others.broker }}{{ $brokers = add $brokers $others.replicas }}{{ end }}
 {{- end }}
 {{- if lt (int $brokers) $factor }}
 {{- $instead = printf "Keep at least %d brokers, because the replication factor is %d. To use fewer brokers, first reduce the replication factor of all topics with kafka-reassign-partitions.sh" $factor $factor }}
 {{- end }}
 {{- end }}
-{{- if or $old.controller $new.controller }}
+{{- if ne $old.controller $new.controller }}
 {{- $instead = printf "Keep %sreplicaCount at %d" $values (int $old.replicas) }}
+{{- else if and $old.controller (lt (int $new.replicas) (len $quorum.members)) }}
+{{- $instead = printf "Keep %sreplicaCount at %d or more" $values (len $quorum.members) }}
 {{- end }}
 {{- $stayed := dig "ids" list ($.emptied | default dict) | len | sub $old.replicas }}
 {{- if and $.root.Values.leavingBrokers (gt $stayed (sub $new.replicas $.root.Values.leavingBrokers)) }}
 {{- $refused = append $refused (printf "%s: after this scale-down, %sleavingBrokers=%d would move the replicas off even more brokers. Set it to 0" $name $values (int64 $.root.Values.leavingBrokers)) }}
 {{- end }}
 {{- with include "kafka-k8s.kafka.held" (list $.emptied $old $new.replicas $release.Namespace $instead) }}
-{{- /* Accepted for this number only: values of an upgrade stay for the next. */}}
 {{- $harms = append $harms (list "fewer-brokers" $name (printf "would scale down from %d to %d brokers. The replicas on the removed brokers would be lost, and some partitions may have no other replica. %s" (int $old.replicas) (int $new.replicas) .) (printf ":%d" (int $new.replicas))) }}
 {{- end }}
 {{- end }}
@@ -128,11 +123,16 @@ after by name, each with the files of its pods, their static volumes, NetworkPol
 {{- if and $old.version $new.version (semverCompare (printf "<%s.0" $old.version) (print $new.version ".0")) }}
 {{- $harms = append $harms (list "older-kafka" $release.Name (printf "would downgrade from Kafka %s to %s. An older Kafka does not start if the metadata version is newer than it supports" $old.version $new.version)) }}
 {{- end }}
+{{- $wasUser := $running.set.spec.template.spec.securityContext | default dict }}
+{{- $isUser := $rendered.set.spec.template.spec.securityContext }}
+{{- if and $running.set.spec.volumeClaimTemplates $wasUser.runAsUser $isUser.runAsUser (ne (int $wasUser.runAsUser) (int $isUser.runAsUser)) (eq (int $wasUser.fsGroup) (int $isUser.fsGroup)) }}
+{{- $harms = append $harms (list "storage" $name (printf "its files belong to the user %d, so the first restarted pod would fail. Kubernetes updates file permissions only when the group changes. Keep podSecurityContext.runAsUser, or also change podSecurityContext.fsGroup" (int $wasUser.runAsUser)) ":user") }}
+{{- end }}
 {{- $fields := list }}
 {{- $afterwards := list }}
 {{- $kept := list }}
-{{- $before := include "kafka-k8s.kafka.immutable" $running.set | fromJson }}
-{{- range $field, $value := include "kafka-k8s.kafka.immutable" $rendered.set | fromJson }}
+{{- $before := include "kafka-k8s.kafka.immutable" $running.set | mustFromJson }}
+{{- range $field, $value := include "kafka-k8s.kafka.immutable" $rendered.set | mustFromJson }}
 {{- if and (hasKey $before $field) (ne $value (get $before $field)) }}
 {{- if hasPrefix "the size" $field }}
 {{- $sizes := list }}
@@ -160,7 +160,6 @@ after by name, each with the files of its pods, their static volumes, NetworkPol
 {{- with $fields }}
 {{- $command := printf "kubectl delete statefulset %s -n %s --cascade=orphan" $name $release.Namespace }}
 {{- if has "the selector" . }}
-{{- /* Neither the new set nor Services find pods with the labels of before. */}}
 {{- $labels := $running.set.spec.selector.matchLabels }}
 {{- $next := $rendered.set.spec.selector.matchLabels }}
 {{- $command = printf "%s && kubectl label pods -n %s -l %s --overwrite %s" $command $release.Namespace (include "kafka-k8s.kafka.pairs" $labels | replace " " ",") (include "kafka-k8s.kafka.pairs" $next) }}
@@ -176,10 +175,9 @@ after by name, each with the files of its pods, their static volumes, NetworkPol
 {{- end }}
 {{- range $name, $running := .before }}
 {{- $component := get ($running.set.metadata.labels | default dict) "app.kubernetes.io/component" }}
-{{- /* What another coordination leaves behind is said already, and after a migration nobody needs ZooKeeper. */}}
 {{- $left := or $moves (ne $quorum.kind $next.kind) (and (eq $step "44") (eq $component "zookeeper")) }}
 {{- if not (or (hasKey $.after $name) (and $left (has $component (list "controller" "zookeeper")))) }}
-{{- $old := include "kafka-k8s.kafka.facts" $running | fromJson }}
+{{- $old := include "kafka-k8s.kafka.facts" $running | mustFromJson }}
 {{- if include "kafka-k8s.kafka.held" (list $.emptied $old 0 $release.Namespace "") | or (not $old.broker) }}
 {{- $instead := "Keep its name, or first move its replicas to other brokers" }}
 {{- $cluster := dig "spec" "selector" "matchLabels" "app.kubernetes.io/instance" "" $running.set }}
@@ -192,7 +190,7 @@ after by name, each with the files of its pods, their static volumes, NetworkPol
 {{- end }}
 {{- end }}
 {{- if .before }}
-{{- $harms = include "kafka-k8s.kafka.finalizing" .root | fromJsonArray | concat $harms }}
+{{- $harms = include "kafka-k8s.kafka.finalizing" .root | mustFromJson | concat $harms }}
 {{- end }}
 {{- $problems := list }}
 {{- range $harms }}
@@ -203,21 +201,15 @@ after by name, each with the files of its pods, their static volumes, NetworkPol
 {{- end }}
 {{- $problems = concat $problems $refused | uniq }}
 {{- if and $stop (not (has (print "encryption:" $release.Name) ($.root.Values.acceptedChanges | default list))) }}
-{{- /* Last, because nobody should stop the pods while the upgrade is refused for another reason. */}}
 {{- $problems = append $problems (include "kafka-k8s.kafka.fullStop" (list . $stop $harms)) }}
 {{- end }}
 {{- with include "kafka-k8s.kafka.forgotten" (list . $problems) }}
-{{- /* For checks.yaml, which puts this question before the problems of values too. */}}
 {{- $_ := set $.root "forgottenValues" (list .) }}
 {{- $problems = concat (list .) $problems }}
 {{- end }}
 {{- toJson $problems }}
 {{- end }}
 
-{{- /*
-Why brokers may not go yet; nothing if a Job has emptied them. Argument: what a Job empties; facts of their StatefulSet; the ordinal from
-which on they go; the namespace; what to do otherwise.
-*/}}
 {{- define "kafka-k8s.kafka.held" -}}
 {{- $emptied := index . 0 | default dict }}
 {{- $old := index . 1 }}
@@ -237,10 +229,6 @@ which on they go; the namespace; what to do otherwise.
 {{- end }}
 {{- end }}
 
-{{- /*
-The instruction to set a value: with a flag, unless Argo CD or Flux applies the chart. Argument: the root, the value's name in this chart,
-its content as a word or a JSON array.
-*/}}
 {{- define "kafka-k8s.kafka.setValue" -}}
 {{- $name := print (include "kafka-k8s.kafka.valuesPath" (first .)) (index . 1) }}
 {{- if (first .).isGitOps }}
@@ -250,22 +238,17 @@ its content as a word or a JSON array.
 {{- end }}
 {{- end }}
 
-{{- /* What comes before the names of this chart's values: empty, or those of a subchart, each with a dot. Argument: the root. */}}
 {{- define "kafka-k8s.kafka.valuesPath" -}}
 {{- range .Template.BasePath | trimSuffix "/templates" | splitList "/charts/" | rest }}
 {{- print . "." }}
 {{- end }}
 {{- end }}
 
-{{- /*
-How far a migration is, from 0, ZooKeeper, to 4, KRaft; nothing for brokers that are controllers. Argument: StatefulSets by name, each with the
-files of its pods.
-*/}}
 {{- define "kafka-k8s.kafka.phase" -}}
 {{- $brokers := dict }}
 {{- $controllers := dict }}
 {{- range . }}
-{{- $settings := include "kafka-k8s.kafka.properties" .files | fromJson }}
+{{- $settings := include "kafka-k8s.kafka.properties" .files | mustFromJson }}
 {{- if eq "controller" (get $settings "process.roles") }}
 {{- $controllers = $settings }}
 {{- else if or (hasKey $settings "zookeeper.connect") (hasKey $settings "process.roles") }}
@@ -280,21 +263,28 @@ files of its pods.
 {{- end }}
 {{- end }}
 
-{{- /* The harm of other members of a quorum, as a JSON array. Argument: the quorum before; what comes before the names of values; the quorum after. */}}
 {{- define "kafka-k8s.kafka.voters" -}}
 {{- $old := first . }}
 {{- $new := last . }}
 {{- $from := keys $old.members | sortAlpha }}
 {{- $to := keys $new.members | sortAlpha }}
 {{- $instead := "" }}
+{{- $values := include "kafka-k8s.kafka.valuesPath" (index . 1) }}
 {{- $domain := regexFind "[.]svc[.].*" (get $old.members (first $from)) }}
 {{- if ne (len $from) (len $to) }}
-{{- $instead = printf ". Keep %scontroller.replicaCount at %d. To change it, install a second release and copy the topics" (index . 1) (len $from) }}
+{{- $instead = printf ". Keep %scontroller.replicaCount at %d. To change it, install a second release and copy the topics" $values (len $from) }}
 {{- if eq $old.kind "combined mode" }}
-{{- $instead = printf ". Keep %sreplicaCount at %d. Only a release that was installed with %scontroller.enabled=true can change its number of brokers" (index . 1) (len $from) (index . 1) }}
+{{- $instead = include "kafka-k8s.kafka.setValue" (list (index . 1) "voters" (len $from | toString)) | print ". To keep the controllers, and run the other pods as plain brokers, " }}
+{{- if lt (int (index . 3).set.spec.replicas) (len $from) }}
+{{- $instead = printf ". Keep %sreplicaCount at %d or more, because you cannot remove brokers that are also controllers" $values (len $from) }}
+{{- end }}
+{{- $status := (index . 2).set.status | default dict }}
+{{- if and (lt (len $to) (len $from)) (ne (get $status "currentRevision") (get $status "updateRevision")) }}
+{{- $instead = printf "%s. But if new pods wait with the message \"set voters to %d\", this change is the repair, so accept it" $instead (len $to) }}
+{{- end }}
 {{- end }}
 {{- else if not (hasSuffix $domain (get $new.members (first $to))) }}
-{{- $instead = printf ". Keep %sclusterDomain at %s" (index . 1) (trimPrefix ".svc." $domain) }}
+{{- $instead = printf ". Keep %sclusterDomain at %s" $values (trimPrefix ".svc." $domain) }}
 {{- end }}
 {{- if eq (toJson $from) (toJson $to) }}
 {{- list "voters" $old.set (printf "the addresses of the quorum members would change, for example from %s to %s. During the restart, members with old and new addresses could not find each other%s" (get $old.members (first $from)) (get $new.members (first $to)) $instead) | toJson }}
@@ -303,16 +293,11 @@ files of its pods.
 {{- end }}
 {{- end }}
 
-{{- /*
-Who keeps the metadata, as JSON: in words, their StatefulSet, and their addresses by id; servers of a ZooKeeper that others run by
-themselves. Argument: StatefulSets by name, each with the files of its pods.
-*/}}
 {{- define "kafka-k8s.kafka.quorum" -}}
 {{- $quorum := dict "kind" "" "set" "" "members" dict }}
-{{- /* From then on, brokers do not ask ZooKeeper any more. */}}
 {{- $withKRaft := has (include "kafka-k8s.kafka.phase" .) (list "3" "4") }}
 {{- range $name, $running := . }}
-{{- $settings := include "kafka-k8s.kafka.properties" $running.files | fromJson }}
+{{- $settings := include "kafka-k8s.kafka.properties" $running.files | mustFromJson }}
 {{- $roles := get $settings "process.roles" }}
 {{- $members := dict }}
 {{- if and $settings.dataDir $withKRaft }}
@@ -325,12 +310,10 @@ themselves. Argument: StatefulSets by name, each with the files of its pods.
 {{- $quorum = dict "kind" "ZooKeeper" "set" $name "members" $members }}
 {{- else if contains "controller" $roles }}
 {{- range get $settings "controller.quorum.voters" | splitList "," }}
-{{- /* Not the port: what pods use is compared below. */}}
 {{- $_ := set $members (regexFind "^[^@]*" .) (regexFind "[^@]*$" . | regexFind "^.*:" | trimSuffix ":") }}
 {{- end }}
 {{- $quorum = dict "kind" (ternary "dedicated controllers" "combined mode" (eq $roles "controller")) "set" $name "members" $members }}
 {{- else if and $roles (not $quorum.kind) }}
-{{- /* Brokers show that there are controllers, even if their StatefulSet was deleted. */}}
 {{- $quorum = dict "kind" "dedicated controllers" "set" "" "members" dict }}
 {{- else if not $quorum.kind }}
 {{- with get $settings "zookeeper.connect" }}
@@ -344,7 +327,6 @@ themselves. Argument: StatefulSets by name, each with the files of its pods.
 {{- toJson $quorum }}
 {{- end }}
 
-{{- /* What pods use of others and do not find there, as a JSON array. Argument: what they use; what the others offer. */}}
 {{- define "kafka-k8s.kafka.missing" -}}
 {{- $missing := list }}
 {{- $offered := last . }}
@@ -356,11 +338,10 @@ themselves. Argument: StatefulSets by name, each with the files of its pods.
 {{- toJson $missing }}
 {{- end }}
 
-{{- /* What the data of a StatefulSet depends on, as JSON. Argument: the StatefulSet and the files of its pods. */}}
 {{- define "kafka-k8s.kafka.facts" -}}
-{{- $settings := include "kafka-k8s.kafka.properties" .files | fromJson }}
+{{- $settings := include "kafka-k8s.kafka.properties" .files | mustFromJson }}
 {{- if not (hasKey $settings "uses") }}
-{{- $settings = include "kafka-k8s.kafka.olderFacts" (list $settings .files .set) | fromJson | merge $settings }}
+{{- $settings = include "kafka-k8s.kafka.olderFacts" (list $settings .files .set) | mustFromJson | merge $settings }}
 {{- end }}
 {{- $nodeIds := get $settings "node-ids" | default "0" | splitList " " }}
 {{- $ids := list }}
@@ -401,7 +382,6 @@ themselves. Argument: StatefulSets by name, each with the files of its pods.
   | merge (pick $settings "cluster-id" "node-ids" "remote-storage" "claims-when-scaled" "claims-when-deleted" "format") | toJson }}
 {{- end }}
 
-{{- /* Which folder of which volume a path is in the first pod, wherever it is mounted. Argument: the StatefulSet, the path. */}}
 {{- define "kafka-k8s.kafka.place" -}}
 {{- $set := first . }}
 {{- $path := last . | trim }}
@@ -412,7 +392,6 @@ themselves. Argument: StatefulSets by name, each with the files of its pods.
 {{- range $volume := $set.spec.template.spec.volumes }}
 {{- $_ := set $volumes .name (printf "%s %s" (omit . "name" | keys | first) .name) }}
 {{- with .persistentVolumeClaim }}
-{{- /* That of the first pod, whichever this is. */}}
 {{- $_ := set $volumes $volume.name (regexReplaceAll (printf "-%s-[0-9]+$" $set.metadata.name) .claimName (printf "-%s-0" $set.metadata.name) | print "claim ") }}
 {{- end }}
 {{- end }}
@@ -425,7 +404,6 @@ themselves. Argument: StatefulSets by name, each with the files of its pods.
 {{- printf "%s on %s" (clean (print "/" (default "" $mount.subPath) "/" (trimPrefix $mount.mountPath $path))) (get $volumes $mount.name | default "the container") }}
 {{- end }}
 
-{{- /* Labels as kubectl takes them, with blanks between them. */}}
 {{- define "kafka-k8s.kafka.pairs" -}}
 {{- $pairs := list }}
 {{- range $label, $text := . }}
@@ -434,7 +412,6 @@ themselves. Argument: StatefulSets by name, each with the files of its pods.
 {{- join " " $pairs }}
 {{- end }}
 
-{{- /* What Kubernetes lets nobody change in a StatefulSet, as JSON: texts by what they are; {} for one known by its pods. */}}
 {{- define "kafka-k8s.kafka.immutable" -}}
 {{- $fields := dict }}
 {{- if .spec.selector }}
@@ -457,7 +434,6 @@ themselves. Argument: StatefulSets by name, each with the files of its pods.
 {{- toJson $fields }}
 {{- end }}
 
-{{- /* What is set in server.properties or zoo.cfg, with the facts of the pods, as JSON. Argument: the files of pods. */}}
 {{- define "kafka-k8s.kafka.properties" -}}
 {{- $properties := dict }}
 {{- range $file := list "server.properties" "zoo.cfg" "facts.properties" }}

@@ -1,35 +1,27 @@
-{{- /*
-Clients that could connect to the pods of a StatefulSet, and cannot after an upgrade, as harms in a JSON array. Argument: the StatefulSet
-before and after, each with the files of its pods, its NetworkPolicy and its Services; its name; the namespace; what comes before the names
-of values; the root.
-*/}}
 {{- define "kafka-k8s.kafka.clients" -}}
 {{- $harms := list }}
 {{- $set := .name }}
 {{- $refused := list }}
-{{- $old := include "kafka-k8s.kafka.listeners" .before | fromJson }}
-{{- $new := include "kafka-k8s.kafka.listeners" .after | fromJson }}
+{{- $old := include "kafka-k8s.kafka.listeners" .before | mustFromJson }}
+{{- $new := include "kafka-k8s.kafka.listeners" .after | mustFromJson }}
 {{- range $listener, $port := ternary dict $old.ports (empty $new.ports) }}
 {{- $says := list }}
-{{- /* It may have another name now. */}}
 {{- $next := "" }}
 {{- range $name, $other := $new.ports }}{{ if eq $other $port }}{{ $next = $name }}{{ end }}{{ end }}
 {{- $path := printf "%slisteners.%s" $.values $next }}
 {{- if eq $next "external" }}{{ $path = print $.values "externalAccess" }}{{ end }}
 {{- $outside := get $new.outside $next | default list }}
 {{- $addresses := get $old.outside $listener | default list }}
-{{- $before := include "kafka-k8s.kafka.admitted" (list $.before $port $.namespace) | fromJson }}
-{{- $after := include "kafka-k8s.kafka.admitted" (list $.after $port $.namespace) | fromJson }}
+{{- $before := include "kafka-k8s.kafka.admitted" (list $.before $port $.namespace) | mustFromJson }}
+{{- $after := include "kafka-k8s.kafka.admitted" (list $.after $port $.namespace) | mustFromJson }}
 {{- if not (or $before.everyone $before.peers) }}
-{{- /* Nobody can miss it. */}}
 {{- else if $next }}
-{{- $lost := include "kafka-k8s.kafka.lost" (list $before $after $.namespace $outside) | fromJson }}
+{{- $lost := include "kafka-k8s.kafka.lost" (list $before $after $.namespace $outside) | mustFromJson }}
 {{- if $lost.words }}
 {{- $peers := list }}
 {{- if not $before.everyone }}
 {{- range concat $after.peers $lost.peers }}{{ $peers = append $peers .from }}{{ end }}
 {{- end }}
-{{- /* Both names at once, with different peers, would be refused. */}}
 {{- $name := printf "listeners.%s.peers" $next }}
 {{- if eq $next "external" }}{{ $name = "externalAccess.peers" }}{{ end }}
 {{- $keep := include "kafka-k8s.kafka.setValue" (list $.root (get $.root.olderNames $name | default $name) (toJson $peers)) }}
@@ -41,12 +33,10 @@ of values; the root.
 {{- range include "kafka-k8s.kafka.ofEachPod" (list $addresses $.before.set) | splitList " " }}{{ if has . $each }}{{ $gone = list }}{{ end }}{{ end }}
 {{- if $gone }}
 {{- $change := printf "%s instead of %s" (join ", " $outside | default "names inside the Kubernetes cluster") (join ", " $gone) }}
-{{- /* The start script adds the number of the pod to the first node port. */}}
 {{- $change = regexReplaceAll `[$][(][(]([0-9]+) [^)]*[)][)]` $change "${1} and the following ports" | replace "${POD_NODE_IP:-$host}" "NODE_IP" }}
 {{- $says = append $says (printf "brokers would advertise %s on listener %s, so external clients that use the old addresses would be cut off. Keep the current values of %s" $change $listener $path) }}
 {{- end }}
 {{- range get $old.logins $listener | default list }}
-{{- /* The users of PLAIN are named below. */}}
 {{- if not (or (has . (get $new.logins $next | default list)) (and (eq . "PLAIN") (dig $port "users" list $old.plain))) }}
 {{- $says = append $says (printf "clients that log in to listener %s with %s would be cut off. Keep this mechanism in the description until no client uses it" $listener .) }}
 {{- end }}
@@ -58,8 +48,12 @@ of values; the root.
 {{- $keep := ternary "enabled at true" (regexFind "^[0-9]+" $port | print "port at ") (empty $other) }}
 {{- $instead = printf "Keep %sexternalAccess.%s until no client uses the listener" $.values $keep }}
 {{- end }}
-{{- if and $other (ne (hasSuffix "SSL" $port) (hasSuffix "SSL" $other)) }}
-{{- $instead = printf "Keep %stls.enabled at %t until you can change the settings of all clients" $.values (hasSuffix "SSL" $port) }}
+{{- if and $other (ne $old.acls $new.acls) (ne (regexFind " .*" $port) (regexFind " .*" $other)) }}
+{{- $instead = printf "Keep %stls.enabled at %t until you can change the settings of all clients" $.values $old.acls }}
+{{- else if and $other (ne (regexFind " .*" $port) (regexFind " .*" $other)) }}
+{{- $instead = printf "Keep %s%s.protocol at%s until you can change the settings of all clients" $.values (ternary "externalAccess" "listeners.client" (eq $listener "external")) (regexFind " .*" $port) }}
+{{- else if and $other (eq $listener "client") }}
+{{- $instead = printf "Keep %slisteners.client.port at %s until you can change the settings of all clients" $.values (regexFind "^[0-9]+" $port) }}
 {{- end }}
 {{- $says = append $says (printf "listener %s would change from %s to %s, so its clients would be cut off. %s" $listener $port ($other | default "no listener") $instead) }}
 {{- end }}
@@ -72,14 +66,12 @@ of values; the root.
 {{- with $is := get $new.plain $port }}
 {{- $lost := list }}
 {{- range $was.users }}{{ if not (has . $is.users) }}{{ $lost = append $lost . }}{{ end }}{{ end }}
-{{- /* Only the Secret knows the users of a JAAS entry. */}}
 {{- $unknown := "the users of a JAAS entry" }}
 {{- if and $lost (not (has $unknown $is.users)) (not (and (has $unknown $lost) $is.users)) }}
-{{- $harms = append $harms (list "clients" $set (printf "clients that log in to listener %s with PLAIN as %s would be cut off. Keep these users in plainUsers(…) until no client uses them" $was.listener (join ", " $lost)) (print ":" $is.listener)) }}
+{{- $harms = append $harms (list "clients" $set (printf "clients that log in to listener %s with PLAIN as %s would be cut off. Keep these users in plainUsers.names until no client uses them" $was.listener (join ", " $lost)) (print ":" $is.listener)) }}
 {{- end }}
 {{- end }}
 {{- end }}
-{{- /* The first step to TLS spares only clients without a login, but listeners with their own certificates have users already. */}}
 {{- $hasUsers := values $old.ports | join "," | contains "SSL" }}
 {{- $isMain := eq "broker" (dig "metadata" "labels" "app.kubernetes.io/component" "" .after.set) }}
 {{- if and $isMain $hasUsers (not $old.certificates.cluster) $new.certificates.cluster (not $old.acls) $new.acls $new.anonymous }}
@@ -98,7 +90,8 @@ of values; the root.
 {{- $type := dig "spec" "type" "" (get $next $name | default dict) }}
 {{- if $known }}
 {{- else if not (hasKey $next $name) }}
-{{- $harms = append $harms (list "clients" $name (printf "the Service %s would be deleted, so clients that use it would find no broker. Keep its name in the description with .networking(n -> n.bootstrapService(\"%s\"))" $name $name)) }}
+{{- $keep := include "kafka-k8s.kafka.setValue" (list $.root "service.name" (toJson $name)) | print "To keep its name, " }}
+{{- $harms = append $harms (list "clients" $name (printf "the Service %s would be deleted, so clients that use it would find no broker. %s" $name $keep)) }}
 {{- else if lt (get $types $type) (get $types ($service.spec.type | default "")) }}
 {{- $harms = append $harms (list "clients" $name (printf "the Service type would change from %s to %s, which immediately cuts off its external clients. First move them to a listener with access from outside" $service.spec.type $type)) }}
 {{- end }}
@@ -106,10 +99,6 @@ of values; the root.
 {{- toJson $harms }}
 {{- end }}
 
-{{- /*
-Who may connect to a port, but for the cluster's own pods, as JSON. Argument: the StatefulSet with its NetworkPolicy; the port's number and
-protocol; the namespace.
-*/}}
 {{- define "kafka-k8s.kafka.admitted" -}}
 {{- $running := first . }}
 {{- $names := list "" (regexFind "^[0-9]+" (index . 1)) }}
@@ -128,8 +117,8 @@ protocol; the namespace.
 {{- $everyone = or $everyone (empty .from) }}
 {{- range .from }}
 {{- $namespaces := list (index $ 2 | print "kubernetes.io/metadata.name=") }}
-{{- if hasKey . "namespaceSelector" }}{{ $namespaces = include "kafka-k8s.kafka.requirements" .namespaceSelector | fromJsonArray }}{{ end }}
-{{- $pods := include "kafka-k8s.kafka.requirements" .podSelector | fromJsonArray }}
+{{- if hasKey . "namespaceSelector" }}{{ $namespaces = include "kafka-k8s.kafka.requirements" .namespaceSelector | mustFromJson }}{{ end }}
+{{- $pods := include "kafka-k8s.kafka.requirements" .podSelector | mustFromJson }}
 {{- if not (has $own $pods) }}
 {{- $peers = append $peers (dict "from" . "cidr" (dig "ipBlock" "cidr" "" .) "except" (dig "ipBlock" "except" list .) "namespaces" $namespaces "pods" $pods) }}
 {{- end }}
@@ -139,12 +128,10 @@ protocol; the namespace.
 {{- dict "everyone" $everyone "peers" $peers | toJson }}
 {{- end }}
 
-{{- /* Not empty if load balancers cannot enforce these peers: they know only whole ranges of addresses. */}}
 {{- define "kafka-k8s.kafka.needsPolicies" -}}
 {{- range . }}{{ if or (not .ipBlock) (dig "ipBlock" "except" list .) }}true{{ end }}{{ end }}
 {{- end }}
 
-{{- /* The exceptions of IPv4 ranges that Kubernetes rejects, each in a line. Arguments: the path of the peers, the peers. */}}
 {{- define "kafka-k8s.kafka.exceptProblems" -}}
 {{- range last . }}
 {{- $range := dig "ipBlock" "cidr" "" . }}
@@ -156,7 +143,6 @@ protocol; the namespace.
 {{- end }}
 {{- end }}
 
-{{- /* What a selector of labels asks for, as a JSON array. */}}
 {{- define "kafka-k8s.kafka.requirements" -}}
 {{- $all := list }}
 {{- range $label, $text := (. | default dict).matchLabels }}{{ $all = append $all (printf "%s=%s" $label $text) }}{{ end }}
@@ -167,10 +153,6 @@ protocol; the namespace.
 {{- toJson $all }}
 {{- end }}
 
-{{- /*
-Whom the policies before let in, and those after do not, as JSON: words for a message, and entries of a policy. Argument: who may connect
-before and after; the namespace; the addresses outside of the listener, if it has any.
-*/}}
 {{- define "kafka-k8s.kafka.lost" -}}
 {{- $words := list }}
 {{- $peers := list }}
@@ -185,7 +167,6 @@ before and after; the namespace; the addresses outside of the listener, if it ha
 {{- $admits := and (eq (empty $peer.cidr) (empty $client.cidr)) (include "kafka-k8s.kafka.contains" (list $peer.cidr $client.cidr)) }}
 {{- range $peer.except }}{{ $admits = and $admits (has . ($client.except | default list)) }}{{ end }}
 {{- range $peer.pods }}{{ $admits = and $admits (has . ($client.pods | default list)) }}{{ end }}
-{{- /* Nobody knows here which labels a namespace has that is selected by its name. */}}
 {{- $byName := contains "kubernetes.io/metadata.name=" (join "," $client.namespaces) | and (not (contains "kubernetes.io/metadata.name=" (join "," $peer.namespaces))) }}
 {{- range ternary list $peer.namespaces (or $byName (not (empty $peer.cidr))) }}{{ $admits = and $admits (has . $client.namespaces) }}{{ end }}
 {{- $admitted = or $admitted $admits }}
@@ -207,7 +188,6 @@ before and after; the namespace; the addresses outside of the listener, if it ha
 {{- dict "words" (uniq $words) "peers" $peers | toJson }}
 {{- end }}
 
-{{- /* Not empty if all IPv4 addresses of the second range are in the first, or both are equal. */}}
 {{- define "kafka-k8s.kafka.contains" -}}
 {{- $numbers := list }}
 {{- $free := splitList "/" (first .) | last | int | sub 32 | int }}

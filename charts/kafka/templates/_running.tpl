@@ -1,9 +1,5 @@
 {{- /* Compares single values with running objects. As in _upgrade.tpl, the results only stop Helm, or appear in the notes. */}}
 
-{{- /*
-Changes of Services that Kubernetes rejects, egress rules that would go, and a service mesh that would lose its port, as a JSON array of problems. Arguments: the root,
-the StatefulSets before and after an upgrade.
-*/}}
 {{- define "kafka-k8s.kafka.networkChanges" -}}
 {{- $root := first . }}
 {{- $namespace := $root.Release.Namespace }}
@@ -21,13 +17,11 @@ the StatefulSets before and after an upgrade.
 {{- end }}
 {{- $old = $service.spec.loadBalancerClass | default "" }}
 {{- $new = $next.loadBalancerClass | default "" }}
-{{- /* Some platforms add a class to each new Service. Helm leaves that class alone. */}}
 {{- $isOurs := $new }}
 {{- range $service.metadata.managedFields }}{{ $isOurs = or $isOurs (dig "fieldsV1" "f:spec" dict . | keys | has "f:loadBalancerClass") }}{{ end }}
 {{- if and $isOurs (ne $old $new) (eq "LoadBalancer" ($service.spec.type | default "")) (eq "LoadBalancer" ($next.type | default "")) }}
 {{- $problems = printf "Service %s: Kubernetes cannot change loadBalancerClass from %q to %q. Keep the class. Otherwise, interrupt the external clients, accept other IP addresses, and first run \"%s spec.type=LoadBalancer\"" $name $old $new $all | append $problems }}
 {{- end }}
-{{- /* Another domain is refused together with the addresses of the brokers. */}}
 {{- $old = dig "metadata" "annotations" "external-dns.alpha.kubernetes.io/hostname" "" $service }}
 {{- $new = dig "services" $name "metadata" "annotations" "external-dns.alpha.kubernetes.io/hostname" "" $rendered }}
 {{- $accept := printf "clients:%s:external" $set }}
@@ -61,10 +55,6 @@ the StatefulSets before and after an upgrade.
 {{- uniq $problems | toJson }}
 {{- end }}
 
-{{- /*
-Commands that give existing claims the VolumeAttributesClass of their claim template, each in a line. Argument: the root, the rendered
-StatefulSets by name.
-*/}}
 {{- define "kafka-k8s.kafka.claimPatches" -}}
 {{- $namespace := (first .).Release.Namespace }}
 {{- range $name, $rendered := last . }}
@@ -84,9 +74,8 @@ kubectl patch pvc -n {{ $namespace }} {{ join " " . }} -p '{{ dict "spec" (dict 
 {{- end }}
 {{- end }}
 
-{{- /* The hosts that an upgrade adds to a generated certificate. Argument: the root. */}}
 {{- define "kafka-k8s.kafka.newHosts" -}}
-{{- $rendered := include (print .Template.BasePath "/certs/cronjob.yaml") . | fromYaml }}
+{{- $rendered := include (print .Template.BasePath "/certs/cronjob.yaml") . | include "kafka-k8s.kafka.validYaml" | fromYaml }}
 {{- if $rendered.metadata }}
 {{- $running := lookup "batch/v1" "CronJob" .Release.Namespace $rendered.metadata.name }}
 {{- $hosts := list }}
@@ -101,7 +90,6 @@ kubectl patch pvc -n {{ $namespace }} {{ join " " . }} -p '{{ dict "spec" (dict 
 {{- end }}
 {{- end }}
 
-{{- /* What an upgrade does to the replication factors of existing topics, each topic in a line. Argument: the root. */}}
 {{- define "kafka-k8s.kafka.factorChanges" -}}
 {{- if and .Release.IsUpgrade .Values.topics }}
 {{- $name := include "kafka-k8s.kafka.fullname" . | printf "%s-topics" }}
@@ -109,7 +97,7 @@ kubectl patch pvc -n {{ $namespace }} {{ join " " . }} -p '{{ dict "spec" (dict 
 {{- $files := dig "data" dict $running }}
 {{- $brokers := printf "%s-broker" (include "kafka-k8s.kafka.fullname" .) | printf "%s-config" }}
 {{- $config := lookup "v1" "ConfigMap" .Release.Namespace $brokers }}
-{{- $standard := get (dig "data" dict $config | include "kafka-k8s.kafka.properties" | fromJson) "default.replication.factor" | default "1" | include "kafka-k8s.kafka.whole" }}
+{{- $standard := get (dig "data" dict $config | include "kafka-k8s.kafka.properties" | mustFromJson) "default.replication.factor" | default "1" | include "kafka-k8s.kafka.whole" }}
 {{- range .Values.topics }}
 {{- $file := get $files .name }}
 {{- $old := regexFind "(?m)^replication[.]factor=[0-9]+" $file | trimPrefix "replication.factor=" | default $standard | int }}
@@ -127,7 +115,6 @@ A Job raises the replication factor of {{ .name }} from {{ $old }} to {{ $new }}
 {{- end }}
 {{- end }}
 
-{{- /* What an upgrade must not do to the version that the Job finalizes, as a JSON array of harms. Argument: the root. */}}
 {{- define "kafka-k8s.kafka.finalizing" -}}
 {{- $harms := list }}
 {{- if .Release.IsUpgrade }}
@@ -148,17 +135,18 @@ A Job raises the replication factor of {{ .name }} from {{ $old }} to {{ $new }}
 {{- toJson $harms }}
 {{- end }}
 
-{{- /* Applications that an upgrade moves to another namespace without consent, or to one that is missing, as a JSON array of problems. Argument: the root. */}}
 {{- define "kafka-k8s.kafka.movedUsers" -}}
 {{- $problems := list }}
 {{- $values := include "kafka-k8s.kafka.valuesPath" . }}
 {{- $name := include "kafka-k8s.kafka.fullname" . | printf "%s-applications" }}
 {{- $running := lookup "v1" "ConfigMap" .Release.Namespace $name }}
 {{- $files := $running.data | default dict }}
-{{- $rendered := include (print .Template.BasePath "/topics/applications-configmap.yaml") . | fromYaml }}
+{{- $rendered := include (print .Template.BasePath "/topics/applications-configmap.yaml") . | include "kafka-k8s.kafka.validYaml" | fromYaml }}
 {{- range $user, $text := $rendered.data }}
 {{- $from := get $files $user | regexFind "(?m)^namespace=.*$" | trimPrefix "namespace=" | default $.Release.Namespace }}
 {{- $to := regexFind "(?m)^namespace=.*$" $text | trimPrefix "namespace=" | default $.Release.Namespace }}
+{{- $was := get $files $user | regexFind "(?m)^user=.*$" | trimPrefix "user=" }}
+{{- $is := regexFind "(?m)^user=.*$" $text | trimPrefix "user=" }}
 {{- $token := print "clients:" $user }}
 {{- $isMissing := and (ne $from $to) (ne $to $.Release.Namespace) }}
 {{- if $isMissing }}
@@ -169,6 +157,8 @@ A Job raises the replication factor of {{ .name }} from {{ $old }} to {{ $new }}
 {{- $problems = printf "the namespace %s of %s does not exist, so the upgrade would fail halfway. Create the namespace, or correct its name" $to $user | append $problems }}
 {{- else if and (hasKey $files $user) (ne $from $to) (not (has $token ($.Values.acceptedChanges | default list))) }}
 {{- $problems = printf "%s.namespace: changes from %s to %s, so Helm would delete the Secret with the password of running clients. To keep the password, copy it to a Secret in %s, and set passwordSecret. Then add %s to %sacceptedChanges" (print "users[" $user "]") $from $to $to $token $values | append $problems }}
+{{- else if and $was $is (ne $was $is) (not (has $token ($.Values.acceptedChanges | default list))) }}
+{{- $problems = printf "%s: logs in as %s instead of %s, so its running clients would lose their permissions. Add a new entry instead, and remove this one later. To change it anyway, add %s to %sacceptedChanges" (print "users[" $user "]") $is $was $token $values | append $problems }}
 {{- end }}
 {{- end }}
 {{- toJson $problems }}

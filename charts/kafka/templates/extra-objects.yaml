@@ -1,5 +1,5 @@
 {{ include "kafka-k8s.kafka.values" . -}}
 {{- range .Values.extraObjects }}
 ---
-{{ toYaml . }}
+{{ include "kafka-k8s.kafka.yaml" . }}
 {{- end }}

@@ -122,23 +122,19 @@ done
 {{ end -}}
 
 {{- define "kafka-k8s.kafka.broker.facts.properties" -}}
+bootstrap-service={{ include "kafka-k8s.kafka.bootstrap" . }}
 cluster-id={{ include "kafka-k8s.kafka.clusterId" . }}
 format=3
 node-ids=0
 {{- $items := list }}
 {{- if .Values.tls.enabled }}
 {{- $items = append $items "9191 SSL" }}
-{{- $items = append $items "9092 SASL_SSL" }}
 {{- else }}
 {{- $items = append $items "9091 PLAINTEXT" }}
-{{- $items = append $items "9092 PLAINTEXT" }}
 {{- end }}
+{{- $items = append $items (printf "%d %s" (int .Values.listeners.client.port) (include "kafka-k8s.kafka.protocol" (list . "client"))) }}
 {{- if .Values.externalAccess.enabled }}
-{{- if .Values.tls.enabled }}
-{{- $items = append $items (printf "%d SASL_SSL" (int .Values.externalAccess.port)) }}
-{{- else }}
-{{- $items = append $items (printf "%d PLAINTEXT" (int .Values.externalAccess.port)) }}
-{{- end }}
+{{- $items = append $items (printf "%d %s" (int .Values.externalAccess.port) (include "kafka-k8s.kafka.protocol" (list . "external"))) }}
 {{- end }}
 {{- if and .Values.tls.enabled (not .Values.controller.enabled) }}
 {{- $items = append $items "9193 SSL" }}
@@ -217,10 +213,10 @@ answers() {
 
 hosts() { i=0; while [ $i -lt "$2" ]; do echo "$1-$i$3"; i=$((i + 1)); done; }
 peers() { hosts {{ include "kafka-k8s.kafka.fullname" . }}-broker {{ int .Values.replicaCount }} .{{ include "kafka-k8s.kafka.fullname" . }}-broker-headless.{{ .Release.Namespace }}.svc.{{ .Values.clusterDomain }}; }
-# others NUMBER: whether so many of the other servers answer.
+# others NUMBER [HOSTS]: whether so many of the other servers answer.
 others() {
   missing=$1
-  for other in $(peers); do
+  for other in ${2:-$(peers)}; do
     [ "$other" = "$host" ] || ! answers "$other" || missing=$((missing - 1))
     [ $missing -gt 0 ] || return 0
   done
@@ -274,6 +270,9 @@ check_voters() {
   [ "$(echo "${ACCEPTED_VOTERS:-}" | tr -cs 0-9 '\n' | sed '/^$/d' | sorted)" != "$named" ] || return 0
   refusal="The data of $POD_NAME belongs to the controllers $noted, but its settings name the controllers $named. Kafka could lose all topics, so the disk is untouched."
   refusal="$refusal If the settings are wrong, revert the change of the controllers, and delete this pod."
+{{- if not .Values.controller.enabled }}
+  refusal="$refusal To add brokers, set voters to $(echo "$noted" | tr , '\n' | grep -c .) in the chart's values or the description."
+{{- end }}
   refusal="$refusal Only if $named have the metadata of all your topics, set the environment variable ACCEPTED_VOTERS=$named."
   [ ! -w /dev/termination-log ] || echo "$refusal" >/dev/termination-log
   echo "$refusal" >&2
@@ -515,7 +514,11 @@ ready
 {{ end -}}
 
 {{- define "kafka-k8s.kafka.broker.server.properties" -}}
+{{- if .Values.rack.enabled -}}
+# Rendered by kafka-k8s. start.sh adds node.id, advertised.listeners and broker.rack.
+{{- else -}}
 # Rendered by kafka-k8s. start.sh adds node.id and advertised.listeners.
+{{- end }}
 
 # Coordination
 {{- if .Values.controller.enabled }}
@@ -537,7 +540,7 @@ controller.listener.names=CONTROLLER
 {{- else }}
 {{- $items = append $items "REPLICATION://:9091" }}
 {{- end }}
-{{- $items = append $items "CLIENT://:9092" }}
+{{- $items = append $items (printf "CLIENT://:%d" (int .Values.listeners.client.port)) }}
 {{- if .Values.externalAccess.enabled }}
 {{- $items = append $items (printf "EXTERNAL://:%d" (int .Values.externalAccess.port)) }}
 {{- end }}
@@ -551,17 +554,12 @@ listeners={{ join "," $items }}
 {{- $items := list }}
 {{- if .Values.tls.enabled }}
 {{- $items = append $items "REPLICATION_TLS:SSL" }}
-{{- $items = append $items "CLIENT:SASL_SSL" }}
 {{- else }}
 {{- $items = append $items "REPLICATION:PLAINTEXT" }}
-{{- $items = append $items "CLIENT:PLAINTEXT" }}
 {{- end }}
+{{- $items = append $items (printf "CLIENT:%s" (include "kafka-k8s.kafka.protocol" (list . "client"))) }}
 {{- if .Values.externalAccess.enabled }}
-{{- if .Values.tls.enabled }}
-{{- $items = append $items "EXTERNAL:SASL_SSL" }}
-{{- else }}
-{{- $items = append $items "EXTERNAL:PLAINTEXT" }}
-{{- end }}
+{{- $items = append $items (printf "EXTERNAL:%s" (include "kafka-k8s.kafka.protocol" (list . "external"))) }}
 {{- end }}
 {{- if .Values.tls.enabled }}
 {{- $items = append $items "CONTROLLER_TLS:SSL" }}
@@ -578,18 +576,50 @@ ssl.keystore.location=/run/kafka-tls/cluster.pem
 ssl.truststore.type=PEM
 ssl.truststore.location=/etc/kafka-tls/cluster/ca.crt
 ssl.client.auth=required
-listener.name.client.ssl.client.auth=none
-listener.name.client.sasl.enabled.mechanisms=SCRAM-SHA-512
-listener.name.client.scram-sha-512.sasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule required;
-listener.name.client.scram-sha-512.connections.max.reauth.ms=3600000
 {{- else }}
 inter.broker.listener.name=REPLICATION
 {{- end }}
-{{- if and .Values.tls.enabled .Values.externalAccess.enabled }}
+{{- /* Protocol of the listener client */}}
+{{- if eq (include "kafka-k8s.kafka.protocol" (list . "client")) "SASL_SSL" }}
+listener.name.client.ssl.client.auth=none
+{{- end }}
+{{- /* Passwords on the listener client */}}
+{{- if include "kafka-k8s.kafka.protocol" (list . "client") | hasPrefix "SASL" }}
+{{- /* PLAIN users */}}
+{{- if (include "kafka-k8s.kafka.plainUsers" . | mustFromJson).client }}
+listener.name.client.sasl.enabled.mechanisms=SCRAM-SHA-512,PLAIN
+{{- else }}
+listener.name.client.sasl.enabled.mechanisms=SCRAM-SHA-512
+{{- end }}
+listener.name.client.scram-sha-512.sasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule required;
+listener.name.client.scram-sha-512.connections.max.reauth.ms=3600000
+{{- end }}
+{{- /* PLAIN users */}}
+{{- if (include "kafka-k8s.kafka.plainUsers" . | mustFromJson).client }}
+listener.name.client.plain.sasl.jaas.config={{ (include "kafka-k8s.kafka.plainUsers" . | mustFromJson).client }}
+{{- end }}
+{{- /* Protocol of the listener external */}}
+{{- if eq (include "kafka-k8s.kafka.protocol" (list . "external")) "SASL_SSL" }}
 listener.name.external.ssl.client.auth=none
+{{- end }}
+{{- /* Passwords on the listener external */}}
+{{- if include "kafka-k8s.kafka.protocol" (list . "external") | hasPrefix "SASL" }}
+{{- /* PLAIN users */}}
+{{- if .Values.plainUsers.names }}
+listener.name.external.sasl.enabled.mechanisms=SCRAM-SHA-512,PLAIN
+{{- else }}
 listener.name.external.sasl.enabled.mechanisms=SCRAM-SHA-512
+{{- end }}
 listener.name.external.scram-sha-512.sasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule required;
 listener.name.external.scram-sha-512.connections.max.reauth.ms=3600000
+{{- end }}
+{{- /* PLAIN users */}}
+{{- if (include "kafka-k8s.kafka.plainUsers" . | mustFromJson).external }}
+listener.name.external.plain.sasl.jaas.config={{ (include "kafka-k8s.kafka.plainUsers" . | mustFromJson).external }}
+{{- end }}
+{{- /* PLAIN users */}}
+{{- if (include "kafka-k8s.kafka.plainUsers" . | mustFromJson).env }}
+config.providers.plainusers.class=org.apache.kafka.common.config.provider.EnvVarConfigProvider
 {{- end }}
 {{- if .Values.tls.enabled }}
 authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer
@@ -610,11 +640,11 @@ transaction.state.log.min.isr={{ include "kafka-k8s.kafka.minInsyncReplicas" (li
 share.coordinator.state.topic.replication.factor={{ include "kafka-k8s.kafka.replicationFactor" (list . "share.coordinator.state.topic.replication.factor") }}
 share.coordinator.state.topic.min.isr={{ include "kafka-k8s.kafka.minInsyncReplicas" (list . "share.coordinator.state.topic.min.isr" "share.coordinator.state.topic.replication.factor") }}
 {{- /* Broker settings */}}
-{{- if include "kafka-k8s.kafka.settings" . | fromJson }}
+{{- if include "kafka-k8s.kafka.settings" . | mustFromJson }}
 
 # Settings of the description
 {{- end }}
-{{- range $name, $value := include "kafka-k8s.kafka.settings" . | fromJson }}
+{{- range $name, $value := include "kafka-k8s.kafka.settings" . | mustFromJson }}
 {{ $name }}={{ $value }}
 {{- end }}
 {{ end -}}
@@ -629,6 +659,14 @@ trap 'exit 143' TERM
 rm -f /run/kafka/in-sync
 config=/run/kafka/server.properties
 host="$POD_NAME.{{ include "kafka-k8s.kafka.fullname" . }}-broker-headless.{{ .Release.Namespace }}.svc.{{ .Values.clusterDomain }}"
+{{- if .Values.rack.enabled }}
+zone="$(cat /run/kafka/zone)"
+if [ -z "$zone" ]; then
+  echo "The node of $POD_NAME has no label topology.kubernetes.io/zone, so broker.rack would be empty." >&2
+  echo "All brokers of a cluster must have a rack, or none: label the node." >&2
+  exit 1
+fi
+{{- end }}
 {
   cat /etc/kafka-k8s/server.properties
   echo
@@ -640,11 +678,11 @@ host="$POD_NAME.{{ include "kafka-k8s.kafka.fullname" . }}-broker-headless.{{ .R
 {{- else }}
 {{- $items = append $items "REPLICATION://$host:9091" }}
 {{- end }}
-{{- $items = append $items "CLIENT://$host:9092" }}
+{{- $items = append $items (printf "CLIENT://$host:%d" (int .Values.listeners.client.port)) }}
 {{- if .Values.externalAccess.enabled }}
 {{- /* Type of the access from outside */}}
 {{- if eq .Values.externalAccess.type "LoadBalancer" }}
-{{- $items = append $items (printf "EXTERNAL://%s:%d" ((include "kafka-k8s.kafka.balancers" . | fromJson).inShell) (int .Values.externalAccess.port)) }}
+{{- $items = append $items (printf "EXTERNAL://%s:%d" ((include "kafka-k8s.kafka.balancers" . | mustFromJson).inShell) (int .Values.externalAccess.port)) }}
 {{- else if eq .Values.externalAccess.type "Addresses" }}
 {{- $items = append $items (printf "EXTERNAL://$(echo %s | cut -d ' ' -f $((${POD_NAME##*-} + 1)))" (join " " .Values.externalAccess.addresses)) }}
 {{- else if .Values.externalAccess.host }}
@@ -657,7 +695,14 @@ host="$POD_NAME.{{ include "kafka-k8s.kafka.fullname" . }}-broker-headless.{{ .R
 {{- $items = append $items "CONTROLLER_TLS://$host:9193" }}
 {{- end }}
   echo "advertised.listeners={{ join "," $items }}"
+{{- if .Values.rack.enabled }}
+  echo "broker.rack=$zone"
+{{- end }}
 } >"$config"
+{{- if not .Values.controller.enabled }}
+# The next line restarts no pod when it changes. It turns a pod that is not a voter into a plain broker.
+grep -Eq "^controller[.]quorum[.]voters=(.*,)?${POD_NAME##*-}@" "$config" || { plain=$(sed -En 's/^(process[.]roles=broker),controller$/\1/p; /^(advertised[.])?listeners=/s/,CONTROLLER(_TLS)?:[^,]*//gp' "$config"); echo "$plain" >>"$config"; }
+{{- end }}
 {{- if .Values.tls.enabled }}
 /bin/sh /etc/kafka-k8s/certificates.sh
 /bin/sh /etc/kafka-k8s/certificates.sh watch &
@@ -677,7 +722,32 @@ for dir in $(echo "$dirs" | tr , ' '); do
     fi
   done
 done
+{{- /* PLAIN users */}}
+{{- if (include "kafka-k8s.kafka.plainUsers" . | mustFromJson).env }}
+# Kafka reads the users of SASL PLAIN from the environment, with one more config provider.
+providers=$(sed -n 's/^config[.]providers=\(..*\)/\1,/p' "$config" | tail -n 1)
+printf 'config.providers=%s\n' "${providers}plainusers" >>"$config"
+# A container that restarts before its turn in an update lacks new variables. These users cannot log in until then.
+# password VARIABLE PLACE: escapes each byte, so that JAAS reads quotes and line breaks as they are.
+password() {
+  bytes=$(printenv "$1" | od -An -v -to1)
+  bytes=$(printf %s "$bytes" | tr -dc 0-7 | sed 's/.../ &/g')
+  case $bytes in
+    " 012") echo "The password in $2 is empty." >&2; exit 1 ;;
+    *" "[23]*) echo "The password in $2 contains characters other than ASCII." >&2; exit 1 ;;
+  esac
+  export "$1=$(printf %s "${bytes% 012}" | tr ' ' '\134')"
+}
+{{- end }}
+{{- range (include "kafka-k8s.kafka.plainUsers" . | mustFromJson).script }}
+{{ . }}
+{{- end }}
+{{- /* PLAIN users */}}
+{{- if (include "kafka-k8s.kafka.plainUsers" . | mustFromJson).env }}
 # The next line restarts no pod when it changes.
+{{- else }}
+# The next line restarts no pod when it changes.
+{{- end }}
 . /etc/kafka-k8s/guard.sh; before_format
 /opt/kafka/bin/kafka-storage.sh format --cluster-id {{ include "kafka-k8s.kafka.clusterId" . }} --config "$config" --ignore-formatted
 
@@ -692,8 +762,9 @@ agent=$([ ! -f /opt/jmx-exporter/jmx_prometheus_javaagent.jar ] || echo "-javaag
 {{- end }}
 export KAFKA_HEAP_OPTS="-Xms{{ include "kafka-k8s.kafka.heap" (list .Values 50) }}m -Xmx{{ include "kafka-k8s.kafka.heap" (list .Values 50) }}m -XX:+ExitOnOutOfMemoryError"
 export KAFKA_LOG4J_OPTS="-Dlog4j2.configurationFile=/etc/kafka-k8s/log4j2.yaml"
-{{- if .Values.metrics.enabled }}
-export KAFKA_OPTS="$agent"
+{{- /* JVM options */}}
+{{- if include "kafka-k8s.kafka.jvmOptions" (list . .Values) }}
+export KAFKA_OPTS="{{ include "kafka-k8s.kafka.jvmOptions" (list . .Values) }}"
 {{- end }}
 # No -loggc: its files would grow in an emptyDir.
 export EXTRA_ARGS="-name kafkaServer"
@@ -747,6 +818,10 @@ exit "$code"
 # A server that hangs does not hear the order to stop.
 if [ -f /run/kafka/in-sync ] && [ -f /run/kafka/silent ] && { ! answers localhost || hangs; }; then kill_server; exit 0; fi
 [ ! -f /run/kafka/in-sync ] || echo stops >/run/kafka/in-sync
+{{- /* Several controllers, dedicated controllers */}}
+{{- if and (include "kafka-k8s.kafka.majority" . | int | lt 0) (not .Values.controller.enabled) }}
+voters() { sed -n 's/^controller[.]quorum[.]voters=//p' /etc/kafka-k8s/server.properties | tr , '\n' | sed 's/.*@//; s/:.*//'; }
+{{- end }}
 # Whether each partition that this broker has in sync has all other replicas.
 {{- if .Values.tls.enabled }}
 replaceable() { timeout $((end + 20 - $(up))) /opt/kafka/bin/kafka-run-class.sh io.github.kafkak8s.node.NodeTool replaceable --bootstrap-server "$host:9191" --command-config /etc/kafka-k8s/admin.properties --id "$id" >/dev/null 2>&1; }
@@ -756,7 +831,7 @@ replaceable() { timeout $((end + 20 - $(up))) /opt/kafka/bin/kafka-run-class.sh 
 {{- if .Values.controller.enabled }}
 may_stop() { replaceable; }
 {{- else if include "kafka-k8s.kafka.majority" . | int | lt 0 }}
-may_stop() { others {{ include "kafka-k8s.kafka.majority" . | int }} && replaceable; }
+may_stop() { others {{ include "kafka-k8s.kafka.majority" . | int }} "$(voters)" && replaceable; }
 {{- else }}
 may_stop() { replaceable; }
 {{- end }}

@@ -19,27 +19,27 @@ spec:
   {{- if .Values.controller.enabled }}
   - {{ printf "*.%s-controller-headless.%s.svc.%s" (include "kafka-k8s.kafka.fullname" .) .Release.Namespace .Values.clusterDomain | quote }}
   - {{ printf "*.%s-broker-headless.%s.svc.%s" (include "kafka-k8s.kafka.fullname" .) .Release.Namespace .Values.clusterDomain | quote }}
-  - {{ include "kafka-k8s.kafka.fullname" . }}-bootstrap
-  - {{ include "kafka-k8s.kafka.fullname" . }}-bootstrap.{{ .Release.Namespace }}
-  - {{ include "kafka-k8s.kafka.fullname" . }}-bootstrap.{{ .Release.Namespace }}.svc
-  - {{ include "kafka-k8s.kafka.fullname" . }}-bootstrap.{{ .Release.Namespace }}.svc.{{ .Values.clusterDomain }}
+  - {{ include "kafka-k8s.kafka.bootstrap" . | quote }}
+  - {{ include "kafka-k8s.kafka.bootstrap" . }}.{{ .Release.Namespace }}
+  - {{ include "kafka-k8s.kafka.bootstrap" . }}.{{ .Release.Namespace }}.svc
+  - {{ include "kafka-k8s.kafka.bootstrap" . }}.{{ .Release.Namespace }}.svc.{{ .Values.clusterDomain }}
   - localhost
   {{- else }}
   - {{ printf "*.%s-broker-headless.%s.svc.%s" (include "kafka-k8s.kafka.fullname" .) .Release.Namespace .Values.clusterDomain | quote }}
-  - {{ include "kafka-k8s.kafka.fullname" . }}-bootstrap
-  - {{ include "kafka-k8s.kafka.fullname" . }}-bootstrap.{{ .Release.Namespace }}
-  - {{ include "kafka-k8s.kafka.fullname" . }}-bootstrap.{{ .Release.Namespace }}.svc
-  - {{ include "kafka-k8s.kafka.fullname" . }}-bootstrap.{{ .Release.Namespace }}.svc.{{ .Values.clusterDomain }}
+  - {{ include "kafka-k8s.kafka.bootstrap" . | quote }}
+  - {{ include "kafka-k8s.kafka.bootstrap" . }}.{{ .Release.Namespace }}
+  - {{ include "kafka-k8s.kafka.bootstrap" . }}.{{ .Release.Namespace }}.svc
+  - {{ include "kafka-k8s.kafka.bootstrap" . }}.{{ .Release.Namespace }}.svc.{{ .Values.clusterDomain }}
   - localhost
   {{- end }}
-  {{- range include "kafka-k8s.kafka.externalHosts" (list . false) | fromJsonArray }}
+  {{- range include "kafka-k8s.kafka.externalHosts" (list . false) | mustFromJson }}
   - {{ . | quote }}
   {{- end }}
   duration: "8760h0m0s"
   {{- /* IP addresses for clients outside */}}
-  {{- if include "kafka-k8s.kafka.externalHosts" (list . true) | fromJsonArray }}
+  {{- if include "kafka-k8s.kafka.externalHosts" (list . true) | mustFromJson }}
   ipAddresses:
-  {{- with include "kafka-k8s.kafka.externalHosts" (list . true) | fromJsonArray }}{{ toYaml . | nindent 2 }}{{ end }}
+  {{- with include "kafka-k8s.kafka.externalHosts" (list . true) | mustFromJson }}{{ include "kafka-k8s.kafka.yaml" . | nindent 2 }}{{ end }}
   {{- end }}
   issuerRef:
     group: cert-manager.io

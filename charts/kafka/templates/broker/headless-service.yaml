@@ -49,7 +49,7 @@ spec:
     {{- if list "istio-sidecar" "linkerd" | has .Values.serviceMesh }}
     appProtocol: tcp
     {{- end }}
-    port: 9092
+    port: {{ int .Values.listeners.client.port }}
     protocol: TCP
     targetPort: client
   {{- if .Values.externalAccess.enabled }}
@@ -88,6 +88,7 @@ spec:
     protocol: TCP
     targetPort: metrics
   {{- end }}
+  {{- with (include "kafka-k8s.kafka.extras" (list . .Values) | mustFromJson).ports }}{{ include "kafka-k8s.kafka.yaml" . | nindent 2 }}{{ end }}
   publishNotReadyAddresses: true
   selector:
     {{- include "kafka-k8s.kafka.broker.selectorLabels" . | nindent 4 }}

@@ -60,7 +60,7 @@ spec:
     {{- /* Peers of the listener client */}}
     {{- if .Values.listeners.client.peers }}
     from:
-    {{- with include "kafka-k8s.kafka.withApplications" (list .Values.listeners.client.peers (include "kafka-k8s.kafka.userNamespaces" . | fromJson | values)) | fromJsonArray }}{{ toYaml . | nindent 4 }}{{ end }}
+    {{- with include "kafka-k8s.kafka.withApplications" (list .Values.listeners.client.peers (include "kafka-k8s.kafka.clientNamespaces" . | mustFromJson)) | mustFromJson }}{{ include "kafka-k8s.kafka.yaml" . | nindent 4 }}{{ end }}
     {{- end }}
   {{- end }}
   {{- /* Access from outside, service mesh */}}
@@ -76,7 +76,7 @@ spec:
     {{- /* Peers of the listener external */}}
     {{- if .Values.externalAccess.peers }}
     from:
-    {{- toYaml .Values.externalAccess.peers | nindent 4 }}
+    {{- include "kafka-k8s.kafka.yaml" .Values.externalAccess.peers | nindent 4 }}
     {{- end }}
   {{- end }}
   podSelector:

@@ -51,6 +51,7 @@ spec:
     protocol: TCP
     targetPort: metrics
   {{- end }}
+  {{- with (include "kafka-k8s.kafka.extras" (list . .Values.controller) | mustFromJson).ports }}{{ include "kafka-k8s.kafka.yaml" . | nindent 2 }}{{ end }}
   publishNotReadyAddresses: true
   selector:
     {{- include "kafka-k8s.kafka.controller.selectorLabels" . | nindent 4 }}

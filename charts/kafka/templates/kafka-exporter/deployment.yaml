@@ -51,25 +51,37 @@ spec:
       - name: kafka-exporter
         image: {{ include "kafka-k8s.kafka.image" (list . .Values.companions.kafkaExporter.image) | quote }}
         args:
-        - {{ printf "--kafka.server=%s-bootstrap.%s.svc:9092" (include "kafka-k8s.kafka.fullname" .) .Release.Namespace | quote }}
+        - {{ printf "--kafka.server=%s.%s.svc:%d" (include "kafka-k8s.kafka.bootstrap" .) .Release.Namespace (int .Values.listeners.client.port) | quote }}
         - "--kafka.version=4.4.0"
         - "--group.filter=.*"
         - "--topic.filter=.*"
         - "--topic.exclude=^__"
         - "--web.listen-address=:9308"
-        {{- if .Values.tls.enabled }}
+        {{- /* Passwords on the listener client */}}
+        {{- if include "kafka-k8s.kafka.protocol" (list . "client") | hasPrefix "SASL" }}
+        {{- /* Protocol of the listener client */}}
+        {{- if eq .Values.listeners.client.protocol "SASL_PLAINTEXT" }}
+        - "--sasl.enabled"
+        - "--sasl.mechanism=scram-sha512"
+        - {{ printf "--sasl.username=%s-kafka-exporter" (include "kafka-k8s.kafka.fullname" .) | quote }}
+        {{- else }}
         - "--tls.enabled"
         - "--tls.ca-file=/etc/kafka-credentials/ca.crt"
         - "--sasl.enabled"
+        {{- end }}
+        {{- end }}
+        {{- /* Protocol of the listener client */}}
+        {{- if eq (include "kafka-k8s.kafka.protocol" (list . "client")) "SASL_SSL" }}
         - "--sasl.mechanism=scram-sha512"
         - {{ printf "--sasl.username=%s-kafka-exporter" (include "kafka-k8s.kafka.fullname" .) | quote }}
         {{- end }}
         command:
         - /bin/sh
         - "-c"
-        - {{ printf "trap 'exit 0' TERM; until nc -w 5 %s-bootstrap.%s.svc 9092 </dev/null >/dev/null 2>&1; do sleep 2; done; exec \"$0\" \"$@\"" (include "kafka-k8s.kafka.fullname" .) .Release.Namespace | quote }}
+        - {{ printf "trap 'exit 0' TERM; until nc -w 5 %s.%s.svc %d </dev/null >/dev/null 2>&1; do sleep 2; done; exec \"$0\" \"$@\"" (include "kafka-k8s.kafka.bootstrap" .) .Release.Namespace (int .Values.listeners.client.port) | quote }}
         - kafka_exporter
-        {{- if .Values.tls.enabled }}
+        {{- /* Passwords on the listener client */}}
+        {{- if include "kafka-k8s.kafka.protocol" (list . "client") | hasPrefix "SASL" }}
         env:
         - name: SASL_USER_PASSWORD
           valueFrom:
@@ -108,7 +120,8 @@ spec:
         volumeMounts:
         - name: tmp
           mountPath: /tmp
-        {{- if .Values.tls.enabled }}
+        {{- /* Passwords on the listener client */}}
+        {{- if include "kafka-k8s.kafka.protocol" (list . "client") | hasPrefix "SASL" }}
         - name: credentials
           mountPath: /etc/kafka-credentials
           readOnly: true
@@ -118,7 +131,8 @@ spec:
       - name: tmp
         emptyDir:
           sizeLimit: 128Mi
-      {{- if .Values.tls.enabled }}
+      {{- /* Passwords on the listener client */}}
+      {{- if include "kafka-k8s.kafka.protocol" (list . "client") | hasPrefix "SASL" }}
       - name: credentials
         secret:
           secretName: {{ include "kafka-k8s.kafka.fullname" . }}-kafka-exporter-kafka-credentials

@@ -63,7 +63,7 @@ spec:
       {{- if .Values.tls.enabled }}
       value: {{ include "kafka-k8s.kafka.fullname" . }}-broker-0.{{ include "kafka-k8s.kafka.fullname" . }}-broker-headless.{{ .Release.Namespace }}.svc.{{ .Values.clusterDomain }}:9191
       {{- else }}
-      value: {{ include "kafka-k8s.kafka.fullname" . }}-bootstrap.{{ .Release.Namespace }}.svc:9092
+      value: {{ include "kafka-k8s.kafka.bootstrap" . }}.{{ .Release.Namespace }}.svc:{{ int .Values.listeners.client.port }}
       {{- end }}
     - name: KAFKA_HEAP_OPTS
       value: "-Xmx128m"

@@ -1,6 +1,6 @@
 {{ include "kafka-k8s.kafka.values" . -}}
 {{- /* Users */}}
-{{- if include "kafka-k8s.kafka.credentials" . | fromJson }}
+{{- if include "kafka-k8s.kafka.credentials" . | mustFromJson }}
 apiVersion: v1
 kind: ConfigMap
 metadata:
@@ -14,5 +14,5 @@ metadata:
   labels:
     {{- include "kafka-k8s.kafka.topics.labels" . | nindent 4 }}
 data:
-  {{- include "kafka-k8s.kafka.entries" (list 2 (include "kafka-k8s.kafka.users" . | fromJson)) }}
+  {{- include "kafka-k8s.kafka.entries" (list 2 (include "kafka-k8s.kafka.users" . | mustFromJson)) }}
 {{- end }}

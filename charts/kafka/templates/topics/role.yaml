@@ -1,6 +1,6 @@
 {{ include "kafka-k8s.kafka.values" . -}}
 {{- /* Users in the release's namespace */}}
-{{- if include "kafka-k8s.kafka.localSecrets" (list . "secret") | fromJsonArray }}
+{{- if include "kafka-k8s.kafka.localSecrets" (list . "secret") | mustFromJson }}
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:
@@ -17,7 +17,7 @@ rules:
 - apiGroups:
   - ""
   resourceNames:
-  {{- range include "kafka-k8s.kafka.localSecrets" (list . "secret") | fromJsonArray }}
+  {{- range include "kafka-k8s.kafka.localSecrets" (list . "secret") | mustFromJson }}
   - {{ . | quote }}
   {{- end }}
   resources:
@@ -26,11 +26,11 @@ rules:
   - get
   - patch
 {{- /* Existing passwords */}}
-{{- if include "kafka-k8s.kafka.localSecrets" (list . "passwordSecret") | fromJsonArray }}
+{{- if include "kafka-k8s.kafka.localSecrets" (list . "passwordSecret") | mustFromJson }}
 - apiGroups:
   - ""
   resourceNames:
-  {{- range include "kafka-k8s.kafka.localSecrets" (list . "passwordSecret") | fromJsonArray }}
+  {{- range include "kafka-k8s.kafka.localSecrets" (list . "passwordSecret") | mustFromJson }}
   - {{ . | quote }}
   {{- end }}
   resources:

@@ -1,6 +1,6 @@
 {{ include "kafka-k8s.kafka.values" . -}}
 {{- /* Users in the release's namespace */}}
-{{- if include "kafka-k8s.kafka.localSecrets" (list . "secret") | fromJsonArray }}
+{{- if include "kafka-k8s.kafka.localSecrets" (list . "secret") | mustFromJson }}
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:

@@ -26,7 +26,6 @@ Switches of the ready-made chart:
   plainUsers.existingSecret: plain-passwords
   rack.enabled: true
   strictSpread: true
-  companions.kafbatUi.loginSecret: kafka-ui-login
   jvmOptions: ["-XX:MaxDirectMemorySize=512m"]
   extraVolumes: [{name: plugins, configMap: {name: plugins}}]
   extraVolumeMounts: [{name: plugins, mountPath: /opt/plugins}]

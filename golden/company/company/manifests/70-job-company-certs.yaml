@@ -1,7 +1,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: company-certs-5055389c
+  name: company-certs-61965f1b
   namespace: kafka
   annotations:
     argocd.argoproj.io/compare-options: IgnoreExtraneous

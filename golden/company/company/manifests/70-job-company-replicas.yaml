@@ -1,7 +1,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: company-replicas-867f32b3
+  name: company-replicas-ca99df4e
   namespace: kafka
   labels:
     app.kubernetes.io/component: topics

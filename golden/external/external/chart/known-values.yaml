@@ -5,6 +5,7 @@ defaults:
   affinity: {}
   certificates.issuer: kafka-ca
   clusterDomain: cluster.local
+  clusterId: ""
   commonAnnotations: {}
   commonLabels: {}
   config: {}
@@ -79,6 +80,7 @@ defaults:
   resources.requests.cpu: "1"
   resources.requests.memory: ""
   service.annotations: {}
+  service.name: ""
   serviceAccount.annotations: {}
   serviceMesh: none
   storage.attributesClassName: ""
@@ -94,7 +96,7 @@ defaults:
 described:
   podAnnotations: {}
   podLabels: {}
-digest: vc9de45eadc8e
+digest: v05b3c67b7e8a
 mayBeEmpty:
 - image.registry
 - listeners.client.peers
@@ -157,6 +159,10 @@ otherCharts:
   - hint: "Remove it, because an autoscaler would stop brokers without moving their records"
     keys: "(broker|controller)[.]autoscaling"
   - accepted: "=kraft"
+    hint: "This chart runs no ZooKeeper servers. Remove it. To keep the records of a running cluster, see the takeover guide of kafka-k8s"
+    keys: "kraft[.]enabled"
+    when: "zookeeper=false"
+  - accepted: "=kraft"
     hint: "The Java description chooses between KRaft and ZooKeeper, and has chosen differently. Remove it"
     keys: "kraft[.]enabled"
   - accepted: "=zookeeper"
@@ -168,10 +174,26 @@ otherCharts:
   - hint: "This chart runs no ZooKeeper servers. Remove it. To keep the records of a running cluster, see the takeover guide of kafka-k8s"
     keys: "(zookeeper|cp-zookeeper|externalZookeeper|zookeeperChrootPath|zookeeperConnectionTimeoutMs)|(auth|sasl|tls)[.]zookeeper"
     when: "zookeeper=false"
+  - hint: "Set clusterId to VALUE. The ID alone does not keep the records of a running cluster. For that, see the takeover guide of kafka-k8s"
+    keys: "kraft[.]clusterId"
+  - hint: "Remove it. To keep the cluster ID, copy the ID from the Secret to clusterId"
+    keys: "existingKraftSecret|kraft[.](existingSecret|existingClusterIdSecret)"
   - hint: "The chart sets the ids and the quorum. Remove it. To keep the records of a running cluster, see the takeover guide of kafka-k8s"
     keys: "(clusterId|existingKraftSecret|kraftVersion|minId|minBrokerId|nodeIdOffset)|kraft([.][^.]+)?|(broker|controller)[.](minId|quorumBootstrapServers)"
   - accepted: "=storage.persistent"
     keys: "(|broker[.]|controller[.]|singleBroker[.]|cluster[.]brokers[.]|cluster[.]controllers[.])persistence[.]enabled"
+  - hint: "These pods stored only metadata. Set controller.storage.size to VALUE"
+    keys: "(controller|cluster[.]controllers)[.]persistence[.]size"
+    when: "records=brokers"
+  - hint: "These pods stored only metadata. Set controller.storage.className to VALUE"
+    keys: "(controller|cluster[.]controllers)[.]persistence[.]storageClass"
+    when: "records=brokers"
+  - hint: "Remove it. These pods stored only metadata, so do not use their sizes for the brokers"
+    keys: "(controller|cluster[.]controllers)[.](persistence[.]size|persistence[.]storageClass|heapOpts|resourcesPreset)"
+    when: "records=brokers"
+  - hint: "Both your controllers and your brokers stored records. Set storage.size to the larger of their two sizes, which are 8Gi by default"
+    keys: "(broker|controller)[.]persistence[.]size"
+    when: "records=both"
   - hint: "If these pods stored your records, as Bitnami's do by default, set storage.size to VALUE. Only dedicated controllers use controller.storage.size"
     keys: "(controller|cluster[.]controllers)[.]persistence[.]size"
   - hint: "If these pods stored your records, as Bitnami's do by default, set storage.className to VALUE. Only dedicated controllers use controller.storage.className"
@@ -270,19 +292,27 @@ otherCharts:
     keys: "image[.]pullSecrets"
   - accepted: jvm
     keys: runtime
+  - hint: "Use fullnameOverride, which is the whole name of the cluster. To keep the address of the clients, set service.name"
+    keys: nameOverride
   - hint: "Use fullnameOverride, which is the whole name of the cluster"
     keys: nameOverride
   - hint: "Remove it, and choose the namespace with helm --namespace"
     keys: namespaceOverride
-  - hint: "If these pods stored your records, as Bitnami's do by default, set heap to a size such as 4Gi. The heap of dedicated controllers follows from controller.resources"
+  - hint: "If these pods stored your records, as Bitnami's do by default, set heap to the size after -Xmx, such as 4Gi for 4g, and resources.limits.memory to at least twice that size. The heap of dedicated controllers follows from controller.resources"
     keys: "controller[.]heapOpts"
-  - hint: "Set heap to a size such as 4Gi. Without that value, the heap follows from resources.limits.memory"
+  - hint: "Set heap to the size after -Xmx, such as 4Gi for 4g, and resources.limits.memory to at least twice that size"
     keys: "(|broker[.]|controller[.])heapOpts|heapOptions"
   - accepted: none
     hint: "For the pods that store records, set resources.requests.cpu and resources.limits.memory"
     keys: "(|broker[.]|controller[.])resourcesPreset"
   - hint: "The chart sets only CPU and memory. Remove it"
     keys: "(|controller[.])resources[.](requests|limits)[.]ephemeral-storage"
+  - hint: "These pods stored only metadata. Use controller.resources"
+    keys: "cluster[.]controllers[.]resources"
+    when: "records=brokers"
+  - hint: "Remove it. These pods stored only metadata, so do not use their sizes for the brokers"
+    keys: "(controller|cluster[.]controllers)[.]resources"
+    when: "records=brokers"
   - hint: "If these pods stored your records, use resources. Only dedicated controllers use controller.resources"
     keys: "cluster[.]controllers[.]resources"
   - hint: "For the pods that store records, use resources at the top level"
@@ -311,6 +341,12 @@ otherCharts:
     keys: "(|broker[.]|controller[.])extraEnvVarsCM"
   - hint: "Add the name to the list envFromSecrets"
     keys: "(|broker[.]|controller[.])extraEnvVarsSecret"
+  - accepted: "true"
+    keys: "(|broker[.]|controller[.])(podSecurityContext|containerSecurityContext)[.]enabled"
+  - accepted: "true"
+    keys: "podSecurityContext[.]runAsNonRoot"
+  - accepted: runtimedefault
+    keys: "podSecurityContext[.]seccompProfile[.]type"
   - hint: "The security context is fixed. Remove it. On OpenShift, set openshift to true"
     keys: "(|broker[.]|controller[.])(podSecurityContext|containerSecurityContext)|securityContext"
   - hint: "The chart has its own probes. Remove it"
@@ -407,6 +443,8 @@ otherCharts:
     keys: cp-kafka
   - accepted: "false"
     keys: "(diagnosticMode|serviceBindings|brokerRackAwareness)[.]enabled"
+  - hint: "Remove it. The Java description chooses the racks. Without racks, one zone can hold all replicas of a partition"
+    keys: "(brokerRackAwareness|brokerRackAssignment|brokerRackAssignmentApiVersion)"
   - hint: "The chart has its own init containers. Remove it"
     keys: "defaultInitContainers([.][^.]+)?"
 renamed:

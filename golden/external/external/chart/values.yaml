@@ -7,6 +7,11 @@
 # different name creates a new, empty cluster.
 fullnameOverride: ""
 
+# Kafka's cluster ID. Empty derives the ID from the namespace and the cluster's name. To use volumes
+# that you restore in another namespace, set the cluster.id from their meta.properties. You cannot
+# change the ID of a running cluster.
+clusterId: ""
+
 # Number of brokers. To move existing partitions to new brokers, set rebalancing. Before you remove
 # brokers, set leavingBrokers. The default replication factor depends on the number of brokers.
 replicaCount: 3
@@ -168,6 +173,9 @@ supportPodAnnotations: {}
 
 # The bootstrap Service, which clients connect to first.
 service:
+  # Name of the Service, so that clients can keep their address. Empty means the cluster's name
+  # followed by -bootstrap.
+  name: ""
   # Annotations of the bootstrap Service.
   annotations: {}
 
@@ -343,6 +351,10 @@ extraObjects: []
 # helm upgrade, for example storage:external-broker. Remove them after the upgrade.
 acceptedChanges: []
 
+# Keys in this chart's section that only an umbrella chart reads, such as [name, service.ports]. This chart
+# ignores them, and refuses all other keys that it does not know.
+umbrellaKeys: []
+
 # Set by kafka-k8s, so that helm upgrade --reuse-values works with later versions of the chart. Do not change it.
 valuesOf:
-  vc9de45eadc8e: true
+  v05b3c67b7e8a: true

@@ -65,6 +65,7 @@ defaults:
   resources.requests.cpu: "2"
   resources.requests.memory: ""
   service.annotations: {}
+  service.name: ""
   serviceAccount.annotations: {}
   serviceMesh: none
   supportPodAnnotations: {}
@@ -92,7 +93,7 @@ defaults:
 described:
   podAnnotations: {}
   podLabels: {}
-digest: vb513f64eb7d0
+digest: v45939e2834fe
 mayBeEmpty:
 - config
 - image.registry
@@ -155,6 +156,10 @@ otherCharts:
   - hint: "Remove it, because an autoscaler would stop brokers without moving their records"
     keys: "(broker|controller)[.]autoscaling"
   - accepted: "=kraft"
+    hint: "This chart runs no ZooKeeper servers. Remove it. To keep the records of a running cluster, see the takeover guide of kafka-k8s"
+    keys: "kraft[.]enabled"
+    when: "zookeeper=false"
+  - accepted: "=kraft"
     hint: "The Java description chooses between KRaft and ZooKeeper, and has chosen differently. Remove it"
     keys: "kraft[.]enabled"
   - accepted: "=zookeeper"
@@ -174,6 +179,9 @@ otherCharts:
     keys: "(clusterId|existingKraftSecret|kraftVersion|minId|minBrokerId|nodeIdOffset)|kraft([.][^.]+)?|(broker|controller)[.](minId|quorumBootstrapServers)"
   - accepted: "=storage.persistent"
     keys: "(|broker[.]|controller[.]|singleBroker[.]|cluster[.]brokers[.]|cluster[.]controllers[.])persistence[.]enabled"
+  - hint: "Remove it. These pods stored only metadata, so do not use their sizes for the brokers"
+    keys: "(controller|cluster[.]controllers)[.](persistence[.]size|persistence[.]storageClass|heapOpts|resourcesPreset)"
+    when: "records=brokers"
   - accepted: "[\"readwriteonce\"]"
     keys: "(|broker[.]|controller[.]|singleBroker[.]|cluster[.]brokers[.]|cluster[.]controllers[.])persistence[.]accessModes"
   - hint: "Remove it. To keep the records of a running cluster, see the takeover guide of kafka-k8s"
@@ -262,17 +270,22 @@ otherCharts:
     keys: "image[.]pullSecrets"
   - accepted: jvm
     keys: runtime
+  - hint: "Use fullnameOverride, which is the whole name of the cluster. To keep the address of the clients, set service.name"
+    keys: nameOverride
   - hint: "Use fullnameOverride, which is the whole name of the cluster"
     keys: nameOverride
   - hint: "Remove it, and choose the namespace with helm --namespace"
     keys: namespaceOverride
-  - hint: "Set heap to a size such as 4Gi. Without that value, the heap follows from resources.limits.memory"
+  - hint: "Set heap to the size after -Xmx, such as 4Gi for 4g, and resources.limits.memory to at least twice that size"
     keys: "(|broker[.]|controller[.])heapOpts|heapOptions"
   - accepted: none
     hint: "For the pods that store records, set resources.requests.cpu and resources.limits.memory"
     keys: "(|broker[.]|controller[.])resourcesPreset"
   - hint: "The chart sets only CPU and memory. Remove it"
     keys: "(|controller[.])resources[.](requests|limits)[.]ephemeral-storage"
+  - hint: "Remove it. These pods stored only metadata, so do not use their sizes for the brokers"
+    keys: "(controller|cluster[.]controllers)[.]resources"
+    when: "records=brokers"
   - hint: "For the pods that store records, use resources at the top level"
     keys: "(broker|controller|singleBroker|cluster[.]brokers|cluster[.]controllers)[.]resources"
   - hint: "Move it to the top level, where the values of the pods that store records are"
@@ -299,6 +312,12 @@ otherCharts:
     keys: "(|broker[.]|controller[.])extraEnvVarsCM"
   - hint: "Add the name to the list envFromSecrets"
     keys: "(|broker[.]|controller[.])extraEnvVarsSecret"
+  - accepted: "true"
+    keys: "(|broker[.]|controller[.])(podSecurityContext|containerSecurityContext)[.]enabled"
+  - accepted: "true"
+    keys: "podSecurityContext[.]runAsNonRoot"
+  - accepted: runtimedefault
+    keys: "podSecurityContext[.]seccompProfile[.]type"
   - hint: "The security context is fixed. Remove it. On OpenShift, set openshift to true"
     keys: "(|broker[.]|controller[.])(podSecurityContext|containerSecurityContext)|securityContext"
   - hint: "The chart has its own probes. Remove it"
@@ -400,6 +419,8 @@ otherCharts:
     keys: cp-kafka
   - accepted: "false"
     keys: "(diagnosticMode|serviceBindings|brokerRackAwareness)[.]enabled"
+  - hint: "Remove it. The Java description chooses the racks. Without racks, one zone can hold all replicas of a partition"
+    keys: "(brokerRackAwareness|brokerRackAssignment|brokerRackAssignmentApiVersion)"
   - hint: "The chart has its own init containers. Remove it"
     keys: "defaultInitContainers([.][^.]+)?"
 renamed:

@@ -147,6 +147,9 @@ supportPodAnnotations: {}
 
 # The bootstrap Service, which clients connect to first.
 service:
+  # Name of the Service, so that clients can keep their address. Empty means the cluster's name
+  # followed by -bootstrap.
+  name: ""
   # Annotations of the bootstrap Service.
   annotations: {}
 
@@ -308,6 +311,10 @@ extraObjects: []
 # helm upgrade, for example storage:fast-broker. Remove them after the upgrade.
 acceptedChanges: []
 
+# Keys in this chart's section that only an umbrella chart reads, such as [name, service.ports]. This chart
+# ignores them, and refuses all other keys that it does not know.
+umbrellaKeys: []
+
 # Set by kafka-k8s, so that helm upgrade --reuse-values works with later versions of the chart. Do not change it.
 valuesOf:
-  vb513f64eb7d0: true
+  v45939e2834fe: true

@@ -27,10 +27,10 @@ data:
 
     hosts() { i=0; while [ $i -lt "$2" ]; do echo "$1-$i$3"; i=$((i + 1)); done; }
     peers() { hosts fast-zookeeper 3 .fast-zookeeper-headless.kafka.svc.cluster.local; }
-    # others NUMBER: whether so many of the other servers answer.
+    # others NUMBER [HOSTS]: whether so many of the other servers answer.
     others() {
       missing=$1
-      for other in $(peers); do
+      for other in ${2:-$(peers)}; do
         [ "$other" = "$host" ] || ! answers "$other" || missing=$((missing - 1))
         [ $missing -gt 0 ] || return 0
       done

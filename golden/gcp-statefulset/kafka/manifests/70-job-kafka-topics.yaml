@@ -1,7 +1,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: kafka-topics-aa8942d5
+  name: kafka-topics-f3ede203
   namespace: kafka
   annotations:
     argocd.argoproj.io/compare-options: IgnoreExtraneous

@@ -1,7 +1,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: test-cluster-1-topics-17c588bc
+  name: test-cluster-1-topics-e21ecd44
   namespace: default
   annotations:
     argocd.argoproj.io/compare-options: IgnoreExtraneous

@@ -7,6 +7,11 @@
 # different name creates a new, empty cluster.
 fullnameOverride: ""
 
+# Kafka's cluster ID. Empty derives the ID from the namespace and the cluster's name. To use volumes
+# that you restore in another namespace, set the cluster.id from their meta.properties. You cannot
+# change the ID of a running cluster.
+clusterId: ""
+
 # Number of brokers. To move existing partitions to new brokers, set rebalancing. Before you remove
 # brokers, set leavingBrokers. The default replication factor depends on the number of brokers.
 replicaCount: 3
@@ -175,6 +180,9 @@ supportPodAnnotations: {}
 
 # The bootstrap Service, which clients connect to first.
 service:
+  # Name of the Service, so that clients can keep their address. Empty means the cluster's name
+  # followed by -bootstrap.
+  name: ""
   # Annotations of the bootstrap Service.
   annotations: {}
 
@@ -324,6 +332,10 @@ extraObjects: []
 # helm upgrade, for example storage:payments-broker. Remove them after the upgrade.
 acceptedChanges: []
 
+# Keys in this chart's section that only an umbrella chart reads, such as [name, service.ports]. This chart
+# ignores them, and refuses all other keys that it does not know.
+umbrellaKeys: []
+
 # Set by kafka-k8s, so that helm upgrade --reuse-values works with later versions of the chart. Do not change it.
 valuesOf:
-  v0c1f3e0fd854: true
+  v2e466f665fa0: true

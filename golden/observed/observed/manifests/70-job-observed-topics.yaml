@@ -1,7 +1,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: observed-topics-f64b5655
+  name: observed-topics-7c5767d6
   namespace: kafka
   annotations:
     argocd.argoproj.io/compare-options: IgnoreExtraneous

@@ -3,10 +3,14 @@ name: kafka
 description: Apache Kafka 4.4.0 with KRaft.
 type: application
 # Version of this chart.
-version: 1.1.17
+version: 1.1.18
 # Version of Kafka.
 appVersion: "4.4.0"
 kubeVersion: ">=1.31.0-0"
+# Part of this folder: there is nothing to download.
+dependencies:
+- name: kafka-k8s-programs
+  version: 1.0.0
 keywords:
 - kafka
 - kraft

@@ -16,7 +16,7 @@ rebalancing: 50Mi
 config:
   auto.create.topics.enable: false
 
-# With dedicated controllers, you can add and remove brokers later. You cannot turn them on after the installation.
+# Dedicated controllers keep working while brokers are overloaded or restart. You cannot turn them on after the installation.
 controller:
   enabled: true
   resources:
@@ -43,6 +43,10 @@ controller:
 #   podMonitor: {enabled: true}
 #   prometheusRule: {enabled: true}
 #   dashboard: {enabled: true}
+
+# If the nodes are in several zones:
+# rack: {enabled: true}
+# strictSpread: true
 
 # By default, only pods in the release's namespace may connect. To also allow the namespace shop:
 # listeners:

@@ -5,6 +5,7 @@ defaults:
   affinity: {}
   certificates.issuer: kafka-ca
   clusterDomain: cluster.local
+  clusterId: ""
   commonAnnotations: {}
   commonLabels: {}
   config: {}
@@ -56,6 +57,7 @@ defaults:
   resources.requests.cpu: "2"
   resources.requests.memory: ""
   service.annotations: {}
+  service.name: ""
   serviceAccount.annotations: {}
   serviceMesh: none
   storage.attributesClassName: ""
@@ -87,7 +89,7 @@ defaults:
 described:
   podAnnotations: {}
   podLabels: {}
-digest: v74931926e6da
+digest: vdd5bf7728099
 mayBeEmpty:
 - image.registry
 - listeners.client.peers
@@ -143,6 +145,10 @@ otherCharts:
   - hint: "Remove it, because an autoscaler would stop brokers without moving their records"
     keys: "(broker|controller)[.]autoscaling"
   - accepted: "=kraft"
+    hint: "This chart runs no ZooKeeper servers. Remove it. To keep the records of a running cluster, see the takeover guide of kafka-k8s"
+    keys: "kraft[.]enabled"
+    when: "zookeeper=false"
+  - accepted: "=kraft"
     hint: "The Java description chooses between KRaft and ZooKeeper, and has chosen differently. Remove it"
     keys: "kraft[.]enabled"
   - accepted: "=zookeeper"
@@ -154,10 +160,20 @@ otherCharts:
   - hint: "This chart runs no ZooKeeper servers. Remove it. To keep the records of a running cluster, see the takeover guide of kafka-k8s"
     keys: "(zookeeper|cp-zookeeper|externalZookeeper|zookeeperChrootPath|zookeeperConnectionTimeoutMs)|(auth|sasl|tls)[.]zookeeper"
     when: "zookeeper=false"
+  - hint: "Set clusterId to VALUE. The ID alone does not keep the records of a running cluster. For that, see the takeover guide of kafka-k8s"
+    keys: "kraft[.]clusterId"
+  - hint: "Remove it. To keep the cluster ID, copy the ID from the Secret to clusterId"
+    keys: "existingKraftSecret|kraft[.](existingSecret|existingClusterIdSecret)"
   - hint: "The chart sets the ids and the quorum. Remove it. To keep the records of a running cluster, see the takeover guide of kafka-k8s"
     keys: "(clusterId|existingKraftSecret|kraftVersion|minId|minBrokerId|nodeIdOffset)|kraft([.][^.]+)?|(broker|controller)[.](minId|quorumBootstrapServers)"
   - accepted: "=storage.persistent"
     keys: "(|broker[.]|controller[.]|singleBroker[.]|cluster[.]brokers[.]|cluster[.]controllers[.])persistence[.]enabled"
+  - hint: "Remove it. These pods stored only metadata, so do not use their sizes for the brokers"
+    keys: "(controller|cluster[.]controllers)[.](persistence[.]size|persistence[.]storageClass|heapOpts|resourcesPreset)"
+    when: "records=brokers"
+  - hint: "Both your controllers and your brokers stored records. Set storage.size to the larger of their two sizes, which are 8Gi by default"
+    keys: "(broker|controller)[.]persistence[.]size"
+    when: "records=both"
   - hint: "Set storage.size to VALUE"
     keys: "(|broker[.]|controller[.]|singleBroker[.]|cluster[.]brokers[.]|cluster[.]controllers[.])persistence[.]size"
   - hint: "Set storage.className to VALUE"
@@ -250,17 +266,22 @@ otherCharts:
     keys: "image[.]pullSecrets"
   - accepted: jvm
     keys: runtime
+  - hint: "Use fullnameOverride, which is the whole name of the cluster. To keep the address of the clients, set service.name"
+    keys: nameOverride
   - hint: "Use fullnameOverride, which is the whole name of the cluster"
     keys: nameOverride
   - hint: "Remove it, and choose the namespace with helm --namespace"
     keys: namespaceOverride
-  - hint: "Set heap to a size such as 4Gi. Without that value, the heap follows from resources.limits.memory"
+  - hint: "Set heap to the size after -Xmx, such as 4Gi for 4g, and resources.limits.memory to at least twice that size"
     keys: "(|broker[.]|controller[.])heapOpts|heapOptions"
   - accepted: none
     hint: "For the pods that store records, set resources.requests.cpu and resources.limits.memory"
     keys: "(|broker[.]|controller[.])resourcesPreset"
   - hint: "The chart sets only CPU and memory. Remove it"
     keys: "(|controller[.])resources[.](requests|limits)[.]ephemeral-storage"
+  - hint: "Remove it. These pods stored only metadata, so do not use their sizes for the brokers"
+    keys: "(controller|cluster[.]controllers)[.]resources"
+    when: "records=brokers"
   - hint: "For the pods that store records, use resources at the top level"
     keys: "(broker|controller|singleBroker|cluster[.]brokers|cluster[.]controllers)[.]resources"
   - hint: "Move it to the top level, where the values of the pods that store records are"
@@ -285,6 +306,12 @@ otherCharts:
     keys: "(|broker[.]|controller[.])extraEnvVarsCM"
   - hint: "Add the name to the list envFromSecrets"
     keys: "(|broker[.]|controller[.])extraEnvVarsSecret"
+  - accepted: "true"
+    keys: "(|broker[.]|controller[.])(podSecurityContext|containerSecurityContext)[.]enabled"
+  - accepted: "true"
+    keys: "podSecurityContext[.]runAsNonRoot"
+  - accepted: runtimedefault
+    keys: "podSecurityContext[.]seccompProfile[.]type"
   - hint: "The security context is fixed. Remove it. On OpenShift, set openshift to true"
     keys: "(|broker[.]|controller[.])(podSecurityContext|containerSecurityContext)|securityContext"
   - hint: "The chart has its own probes. Remove it"
@@ -381,6 +408,8 @@ otherCharts:
     keys: cp-kafka
   - accepted: "false"
     keys: "(diagnosticMode|serviceBindings|brokerRackAwareness)[.]enabled"
+  - hint: "Remove it. The Java description chooses the racks. Without racks, one zone can hold all replicas of a partition"
+    keys: "(brokerRackAwareness|brokerRackAssignment|brokerRackAssignmentApiVersion)"
   - hint: "The chart has its own init containers. Remove it"
     keys: "defaultInitContainers([.][^.]+)?"
 renamed:

@@ -7,6 +7,11 @@
 # different name creates a new, empty cluster.
 fullnameOverride: ""
 
+# Kafka's cluster ID. Empty derives the ID from the namespace and the cluster's name. To use volumes
+# that you restore in another namespace, set the cluster.id from their meta.properties. You cannot
+# change the ID of a running cluster.
+clusterId: ""
+
 # Enables a Job that spreads replicas evenly over the brokers, and changes the replicationFactor of
 # topics. The value limits the bytes per second that each broker sends or receives for this, for
 # example 50Mi. Leave empty to keep replicas where they are.
@@ -175,6 +180,9 @@ supportPodAnnotations: {}
 
 # The bootstrap Service, which clients connect to first.
 service:
+  # Name of the Service, so that clients can keep their address. Empty means the cluster's name
+  # followed by -bootstrap.
+  name: ""
   # Annotations of the bootstrap Service.
   annotations: {}
 
@@ -271,6 +279,10 @@ extraObjects: []
 # helm upgrade, for example storage:shop-broker. Remove them after the upgrade.
 acceptedChanges: []
 
+# Keys in this chart's section that only an umbrella chart reads, such as [name, service.ports]. This chart
+# ignores them, and refuses all other keys that it does not know.
+umbrellaKeys: []
+
 # Set by kafka-k8s, so that helm upgrade --reuse-values works with later versions of the chart. Do not change it.
 valuesOf:
-  v74931926e6da: true
+  vdd5bf7728099: true

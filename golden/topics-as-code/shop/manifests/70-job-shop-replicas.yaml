@@ -1,7 +1,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: shop-replicas-49a90a6c
+  name: shop-replicas-ffceb142
   namespace: shop
   labels:
     app.kubernetes.io/component: topics

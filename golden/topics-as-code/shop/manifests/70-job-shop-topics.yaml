@@ -1,7 +1,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: shop-topics-047f5a4e
+  name: shop-topics-5e109577
   namespace: shop
   annotations:
     argocd.argoproj.io/compare-options: IgnoreExtraneous

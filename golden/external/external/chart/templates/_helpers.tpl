@@ -1,17 +1,15 @@
-{{- /* Name and version of this chart, as a label. */}}
 {{- define "kafka-k8s.external.chart" -}}
 {{ printf "%s-%s" .Chart.Name .Chart.Version | replace "+" "_" | trunc 63 | trimSuffix "-" | trimSuffix "." }}
 {{- end }}
 
-{{- /* Name of the cluster, with which all names begin: the release's, and as a part of another chart also this chart's. */}}
 {{- define "kafka-k8s.external.fullname" -}}
 {{ .Values.fullnameOverride | default (ternary .Release.Name (printf "%s-%s" .Release.Name .Chart.Name) .Chart.IsRoot) }}
 {{- end }}
 
-{{- /*
-Labels or annotations, each in a line: for some texts, toYaml would write nothing at all. Where several maps have an entry, the last one
-counts. Argument: the indentation, maps.
-*/}}
+{{- define "kafka-k8s.external.bootstrap" -}}
+{{ .Values.service.name | default (include "kafka-k8s.external.fullname" . | printf "%s-bootstrap") }}
+{{- end }}
+
 {{- define "kafka-k8s.external.entries" }}
 {{- $all := dict }}
 {{- range $entries := rest . }}
@@ -24,14 +22,11 @@ counts. Argument: the indentation, maps.
 {{- end }}
 {{- end }}
 
-{{- /* Names of the StatefulSets, each in a line. The line ends are LF, even if Git has changed those of this file. */}}
 {{- define "kafka-k8s.external.statefulSets" }}
 {{- "\n" }}{{ include "kafka-k8s.external.fullname" . }}-controller
 {{- "\n" }}{{ include "kafka-k8s.external.fullname" . }}-broker
 {{- end }}
 
-{{- /* Reference of an image. A host in the repository is the registry; that of all charts replaces either.
-Argument: the root, a section with registry, repository, tag and digest. */}}
 {{- define "kafka-k8s.external.image" -}}
 {{- $registry := ((first .).Values.global).imageRegistry }}
 {{- $host := "^(localhost|[^/]*[.:A-Z][^/]*)/" }}
@@ -47,13 +42,11 @@ Argument: the root, a section with registry, repository, tag and digest. */}}
 {{- end }}
 {{- end }}
 
-{{- /* The version of Kafka that the pods run: by the tag of their image, if its name says that it has Kafka; else that of this chart. */}}
 {{- define "kafka-k8s.external.version" -}}
 {{- $image := printf "%s:%s" .Values.image.repository (.Values.image.tag | default "") }}
 {{- regexFind "(^|/)kafka:4[.][0-9]+[.][0-9]+" $image | regexFind "[0-9.]+$" | default "4.3.1" }}
 {{- end }}
 
-{{- /* Names of the Secrets with credentials of registries, as JSON: those of this chart, and of all charts. */}}
 {{- define "kafka-k8s.external.pullSecrets" -}}
 {{- $names := list }}
 {{- range concat (.Values.imagePullSecrets | default list) ((.Values.global).imagePullSecrets | default list) }}
@@ -66,27 +59,21 @@ Argument: the root, a section with registry, repository, tag and digest. */}}
 {{- uniq $names | toJson }}
 {{- end }}
 
-{{- /* StorageClass of claims: that of all charts, else their own, else the default of all charts.
-Argument: the root, a section with className. */}}
 {{- define "kafka-k8s.external.storageClass" -}}
 {{- $global := (first .).Values.global }}
 {{- $global.storageClass | default (last .).className | default $global.defaultStorageClass | default "" }}
 {{- end }}
 
-{{- /* Bytes of a quantity such as 8Gi or 1.5Gi, which the API server returns in thousandths if it has such; or of a number, which may be 1e+09 for Helm. */}}
 {{- define "kafka-k8s.external.bytes" -}}
 {{- $units := dict "m" 0.001 "" 1 "Ki" 1024 "Mi" 1048576 "Gi" 1073741824 "Ti" 1099511627776 "Pi" 1125899906842624 "k" 1000 "M" 1000000 "G" 1000000000 "T" 1000000000000 "P" 1000000000000000 }}
 {{- $text := toString . }}
 {{- mulf (regexFind "^[0-9.]+(e[+][0-9]+)?" $text) (get $units (regexFind "[A-Za-z]*$" $text)) | ceil | int64 }}
 {{- end }}
 
-{{- /* Thousandths of a core of a quantity such as 2, 0.5 or 500m. */}}
 {{- define "kafka-k8s.external.millis" -}}
 {{- ternary (toString . | trimSuffix "m" | int64) (mulf . 1000 | int64) (toString . | hasSuffix "m") }}
 {{- end }}
 
-{{- /* CPU limit of controllers, ZooKeeper servers and pools: their own, else that of the brokers, but no less than the request.
-Argument: the root, the own limit, the request. */}}
 {{- define "kafka-k8s.external.cpuLimit" -}}
 {{- $request := last . }}
 {{- if index . 1 }}
@@ -98,7 +85,6 @@ Argument: the root, the own limit, the request. */}}
 {{- end }}
 {{- end }}
 
-{{- /* Java heap in mebibytes: as given, else so many percent of the memory, at most 6 GiB. Argument: a section with resources, percent. */}}
 {{- define "kafka-k8s.external.heap" -}}
 {{- $section := first . }}
 {{- if $section.heap }}
@@ -109,7 +95,6 @@ Argument: the root, the own limit, the request. */}}
 {{- end }}
 {{- end }}
 
-{{- /* The ranges of addresses among the peers of a listener, as JSON. */}}
 {{- define "kafka-k8s.external.sourceRanges" -}}
 {{- $ranges := list }}
 {{- range . }}
@@ -120,12 +105,10 @@ Argument: the root, the own limit, the request. */}}
 {{- toJson $ranges }}
 {{- end }}
 
-{{- /* A host and the colon before its port: an IPv6 address has brackets there. */}}
 {{- define "kafka-k8s.external.beforePort" -}}
 {{- contains ":" . | ternary (print "[" . "]") . | default "NODE_IP" }}:
 {{- end }}
 
-{{- /* Hosts for clients outside in the certificate of the cluster, as JSON. Arguments: root, whether those that are IP addresses. */}}
 {{- define "kafka-k8s.external.hosts.cluster" -}}
 {{- $addresses := index . 1 }}
 {{- $hosts := list }}
@@ -139,48 +122,40 @@ Argument: the root, the own limit, the request. */}}
 {{- toJson $hosts }}
 {{- end }}
 
-{{- /* Whom no ACL limits: the cluster itself, then administrators. */}}
 {{- define "kafka-k8s.external.superUsers" -}}
 User:CN={{ include "kafka-k8s.external.fullname" . }},OU={{ .Release.Namespace }}{{ range .Values.superUsers }};User:{{ . | replace "\\" "\\\\" }}{{ end }}
 {{- end }}
 
-{{- /* Kafka's cluster id: follows from namespace and name, so it never changes between two renders. */}}
 {{- define "kafka-k8s.external.clusterId" -}}
-{{ printf "%s/%s" .Release.Namespace (include "kafka-k8s.external.fullname" .) | sha256sum | trunc 21 }}A
+{{ .Values.clusterId | default (printf "%s/%s" .Release.Namespace (include "kafka-k8s.external.fullname" .) | sha256sum | trunc 21 | printf "%sA") }}
 {{- end }}
 
-{{- /* The broker settings as texts, as JSON. */}}
 {{- define "kafka-k8s.external.config" -}}
 {{- include "kafka-k8s.external.texts" .Values.config }}
 {{- end }}
 
-{{- /* A replication factor: as configured, else 3 or as many as there are brokers. Argument: the root and the key. */}}
 {{- define "kafka-k8s.external.replicationFactor" -}}
 {{- $root := first . }}
-{{- get (include "kafka-k8s.external.config" $root | fromJson) (index . 1) | default (min 3 (int $root.Values.replicaCount)) }}
+{{- get (include "kafka-k8s.external.config" $root | mustFromJson) (index . 1) | default (min 3 (int $root.Values.replicaCount)) }}
 {{- end }}
 
-{{- /* A whole number in a text as Kafka reads it, where Helm takes 010 for octal; 0 for any other text. */}}
 {{- define "kafka-k8s.external.whole" -}}
 {{ regexReplaceAll "^[+]?(-?)0*([0-9])" . "${1}${2}" | int64 }}
 {{- end }}
 
-{{- /* Copies that must be in sync: as configured, else one less than a factor of 3 or more. Argument: the root, the key, the factor's key. */}}
 {{- define "kafka-k8s.external.minInsyncReplicas" -}}
 {{- $root := first . }}
 {{- $factor := include "kafka-k8s.external.replicationFactor" (list $root (index . 2)) | include "kafka-k8s.external.whole" | int }}
-{{- get (include "kafka-k8s.external.config" $root | fromJson) (index . 1) | default (ternary (sub $factor 1) 1 (ge $factor 3)) }}
+{{- get (include "kafka-k8s.external.config" $root | mustFromJson) (index . 1) | default (ternary (sub $factor 1) 1 (ge $factor 3)) }}
 {{- end }}
 
-{{- /* The broker settings that have no place of their own in server.properties, and what follows from them, as JSON. */}}
 {{- define "kafka-k8s.external.settings" -}}
-{{- $settings := include "kafka-k8s.external.tieredStorage" . | fromJson | merge (include "kafka-k8s.external.config" . | fromJson) }}
+{{- $settings := include "kafka-k8s.external.tieredStorage" . | mustFromJson | merge (include "kafka-k8s.external.config" . | mustFromJson) }}
 {{- omit $settings "default.replication.factor" "log.dirs" "min.insync.replicas" "offsets.topic.replication.factor" "share.coordinator.state.topic.min.isr" "share.coordinator.state.topic.replication.factor" "transaction.state.log.min.isr" "transaction.state.log.replication.factor" "zookeeper.connection.timeout.ms" | toJson }}
 {{- end }}
 
-{{- /* The settings that controllers have, too, as JSON: no plugins of brokers, and nothing that only brokers read. With tiered storage, controllers check topics against the rest. */}}
 {{- define "kafka-k8s.external.controller.settings" -}}
-{{- $settings := omit (include "kafka-k8s.external.config" . | fromJson) "default.replication.factor" "log.dirs" "min.insync.replicas" "offsets.topic.replication.factor" "share.coordinator.state.topic.min.isr" "share.coordinator.state.topic.replication.factor" "transaction.state.log.min.isr" "transaction.state.log.replication.factor" "zookeeper.connection.timeout.ms"
+{{- $settings := omit (include "kafka-k8s.external.config" . | mustFromJson) "default.replication.factor" "log.dirs" "min.insync.replicas" "offsets.topic.replication.factor" "share.coordinator.state.topic.min.isr" "share.coordinator.state.topic.replication.factor" "transaction.state.log.min.isr" "transaction.state.log.replication.factor" "zookeeper.connection.timeout.ms"
     "group.consumer.assignors"
     "group.share.assignors"
     "group.share.dlq.manager.class.name"

@@ -1,7 +1,3 @@
-{{- /*
-What facts.properties says today, read from the scripts and settings of releases that have no such facts, as JSON. Argument: the settings; all
-files of the pods; the StatefulSet.
-*/}}
 {{- define "kafka-k8s.external.olderFacts" -}}
 {{- $settings := first . }}
 {{- $files := index . 1 | default dict }}

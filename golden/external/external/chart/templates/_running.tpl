@@ -1,9 +1,5 @@
 {{- /* Compares single values with running objects. As in _upgrade.tpl, the results only stop Helm, or appear in the notes. */}}
 
-{{- /*
-Changes of Services that Kubernetes rejects, egress rules that would go, and a service mesh that would lose its port, as a JSON array of problems. Arguments: the root,
-the StatefulSets before and after an upgrade.
-*/}}
 {{- define "kafka-k8s.external.networkChanges" -}}
 {{- $root := first . }}
 {{- $namespace := $root.Release.Namespace }}
@@ -21,7 +17,6 @@ the StatefulSets before and after an upgrade.
 {{- end }}
 {{- $old = $service.spec.loadBalancerClass | default "" }}
 {{- $new = $next.loadBalancerClass | default "" }}
-{{- /* Some platforms add a class to each new Service. Helm leaves that class alone. */}}
 {{- $isOurs := $new }}
 {{- range $service.metadata.managedFields }}{{ $isOurs = or $isOurs (dig "fieldsV1" "f:spec" dict . | keys | has "f:loadBalancerClass") }}{{ end }}
 {{- if and $isOurs (ne $old $new) (eq "LoadBalancer" ($service.spec.type | default "")) (eq "LoadBalancer" ($next.type | default "")) }}
@@ -54,10 +49,6 @@ the StatefulSets before and after an upgrade.
 {{- uniq $problems | toJson }}
 {{- end }}
 
-{{- /*
-Commands that give existing claims the VolumeAttributesClass of their claim template, each in a line. Argument: the root, the rendered
-StatefulSets by name.
-*/}}
 {{- define "kafka-k8s.external.claimPatches" -}}
 {{- $namespace := (first .).Release.Namespace }}
 {{- range $name, $rendered := last . }}
@@ -77,7 +68,6 @@ kubectl patch pvc -n {{ $namespace }} {{ join " " . }} -p '{{ dict "spec" (dict 
 {{- end }}
 {{- end }}
 
-{{- /* What an upgrade does to the replication factors of existing topics, each topic in a line. Argument: the root. */}}
 {{- define "kafka-k8s.external.factorChanges" -}}
 {{- if and .Release.IsUpgrade .Values.topics }}
 {{- $name := include "kafka-k8s.external.fullname" . | printf "%s-topics" }}
@@ -85,7 +75,7 @@ kubectl patch pvc -n {{ $namespace }} {{ join " " . }} -p '{{ dict "spec" (dict 
 {{- $files := dig "data" dict $running }}
 {{- $brokers := printf "%s-broker" (include "kafka-k8s.external.fullname" .) | printf "%s-config" }}
 {{- $config := lookup "v1" "ConfigMap" .Release.Namespace $brokers }}
-{{- $standard := get (dig "data" dict $config | include "kafka-k8s.external.properties" | fromJson) "default.replication.factor" | default "1" | include "kafka-k8s.external.whole" }}
+{{- $standard := get (dig "data" dict $config | include "kafka-k8s.external.properties" | mustFromJson) "default.replication.factor" | default "1" | include "kafka-k8s.external.whole" }}
 {{- range .Values.topics }}
 {{- $file := get $files .name }}
 {{- $old := regexFind "(?m)^replication[.]factor=[0-9]+" $file | trimPrefix "replication.factor=" | default $standard | int }}
@@ -103,7 +93,6 @@ A Job raises the replication factor of {{ .name }} from {{ $old }} to {{ $new }}
 {{- end }}
 {{- end }}
 
-{{- /* What an upgrade must not do to the version that the Job finalizes, as a JSON array of harms. Argument: the root. */}}
 {{- define "kafka-k8s.external.finalizing" -}}
 {{- $harms := list }}
 {{- if .Release.IsUpgrade }}
@@ -124,7 +113,6 @@ A Job raises the replication factor of {{ .name }} from {{ $old }} to {{ $new }}
 {{- toJson $harms }}
 {{- end }}
 
-{{- /* Applications that an upgrade moves to another namespace without consent, or to one that is missing, as a JSON array of problems. Argument: the root. */}}
 {{- define "kafka-k8s.external.movedUsers" -}}
 {{- $problems := list }}
 {{- toJson $problems }}

@@ -1,4 +1,3 @@
-{{- /* Settings as texts, as JSON: Helm itself would write the number 1000000 as 1e+06. */}}
 {{- define "kafka-k8s.external.texts" -}}
 {{- $texts := dict }}
 {{- range $key, $value := . }}
@@ -10,7 +9,6 @@
 {{- toJson $texts }}
 {{- end }}
 
-{{- /* A file of properties for each topic, by its name, as JSON. */}}
 {{- define "kafka-k8s.external.topics" -}}
 {{- $root := . }}
 {{- $files := dict }}
@@ -23,7 +21,7 @@
 {{- with .replicationFactor }}
 {{- $text = printf "%sreplication.factor=%d\n" $text (int64 .) }}
 {{- end }}
-{{- $config := include "kafka-k8s.external.texts" .config | fromJson }}
+{{- $config := include "kafka-k8s.external.texts" .config | mustFromJson }}
 {{- if .diskShare }}
 {{- $most := include "kafka-k8s.external.most" (list $root .) | int64 }}
 {{- $segment := get $config "segment.bytes" | default (div $most 4 | max 1048576 | min 1073741824) | int64 }}
@@ -39,7 +37,6 @@
 {{- toJson $files }}
 {{- end }}
 
-{{- /* Bytes that a partition may take if its topic has a share of each disk. Argument: the root, the topic. */}}
 {{- define "kafka-k8s.external.most" -}}
 {{- $root := first . }}
 {{- $disk := include "kafka-k8s.external.bytes" $root.Values.storage.size | int64 }}
@@ -52,7 +49,6 @@
 {{- end }}
 {{- end }}
 
-{{- /* Where a Job finds the brokers: all of them, since it waits for as many. */}}
 {{- define "kafka-k8s.external.brokerServers" -}}
 {{- $root := . }}
 {{- $servers := list }}
@@ -65,7 +61,6 @@
 {{- join "," $servers }}
 {{- end }}
 
-{{- /* The ids of brokers. Argument: the root, "all" or "leaving": the last ones, which are to have no replica. */}}
 {{- define "kafka-k8s.external.brokerIds" -}}
 {{- $root := first . }}
 {{- $ids := list }}
@@ -76,14 +71,12 @@
 {{- join "," $ids }}
 {{- end }}
 
-{{- /* The name of a Job, whose template is immutable. Each revision has its own, so that a failed one runs again. Argument: the root, and "topics", "replicas" or "certs". */}}
 {{- define "kafka-k8s.external.job" -}}
 {{- with first . }}
-{{- include "kafka-k8s.external.fullname" . }}-{{ last $ }}-{{ printf "%s %s %d 099d50de6210" (toJson .Values) .Chart.Version .Release.Revision | sha256sum | trunc 8 }}
+{{- include "kafka-k8s.external.fullname" . }}-{{ last $ }}-{{ printf "%s %s %d ef23f3440f25" (toJson .Values) .Chart.Version .Release.Revision | sha256sum | trunc 8 }}
 {{- end }}
 {{- end }}
 
-{{- /* The levels to which the Job raises Kafka's features. Argument: the root. */}}
 {{- define "kafka-k8s.external.featureLevels" -}}
 {{- $levels := dict
   "3.9" "metadata.version=21"
@@ -96,7 +89,6 @@
 {{- regexFind "^[0-9]+[.][0-9]+" (.Values.finalizedVersion | default "") | get $levels }}
 {{- end }}
 
-{{- /* What is wrong with topics that are valid one by one, each problem in a line. Argument: the root. */}}
 {{- define "kafka-k8s.external.topicProblems" -}}
 {{- $root := . }}
 {{- $count := int $root.Values.replicaCount }}
@@ -106,11 +98,10 @@
 {{- $there := list }}
 {{- $shares := 0 }}
 {{- $standard := include "kafka-k8s.external.replicationFactor" (list $root "default.replication.factor") | include "kafka-k8s.external.whole" | int64 }}
-{{- $brokers := include "kafka-k8s.external.config" $root | fromJson }}
+{{- $brokers := include "kafka-k8s.external.config" $root | mustFromJson }}
 {{- $standardMinimum := include "kafka-k8s.external.minInsyncReplicas" (list $root "min.insync.replicas" "default.replication.factor") | include "kafka-k8s.external.whole" | int64 }}
 {{- range $topic := $root.Values.topics }}
 {{- $path := print "topics[" .name "]" }}
-{{- /* Kafka's metrics have "_" for ".". */}}
 {{- $same := replace "." "_" .name }}
 {{- with get $known $same }}
 {{ $path }}: collides with the topic {{ . }}. Kafka rejects names that are equal or differ only in "." and "_". Remove one of the two topics
@@ -129,7 +120,7 @@
 {{- end }}
 {{- if not .deleted }}
 {{- $there = append $there .name }}
-{{- $config := include "kafka-k8s.external.texts" .config | fromJson }}
+{{- $config := include "kafka-k8s.external.texts" .config | mustFromJson }}
 {{- $settings := len $config }}
 {{- $policy := ternary (get $brokers "log.cleanup.policy") "delete" (hasKey $brokers "log.cleanup.policy") }}
 {{- if hasKey $config "cleanup.policy" }}

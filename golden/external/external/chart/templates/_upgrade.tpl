@@ -1,15 +1,11 @@
-{{- /*
-Labels and annotations of a claim template that runs, as YAML; nothing at an installation. Kubernetes refuses to update them, and reads them
-only when it creates a claim. Argument: the root, the component of the StatefulSet, the name of the claim template.
-*/}}
 {{- define "kafka-k8s.external.runningClaim" -}}
 {{- if (first .).Release.IsUpgrade }}
-{{- $selector := include (printf "kafka-k8s.external.%s.selectorLabels" (index . 1)) (first .) | fromYaml | toJson }}
+{{- $selector := include (printf "kafka-k8s.external.%s.selectorLabels" (index . 1)) (first .) | include "kafka-k8s.external.validYaml" | fromYaml | toJson }}
 {{- range (lookup "apps/v1" "StatefulSet" (first .).Release.Namespace "").items }}
 {{- if eq $selector (toJson .spec.selector.matchLabels) }}
 {{- range .spec.volumeClaimTemplates }}
 {{- if eq .metadata.name (last $) }}
-{{- merge (pick .metadata "annotations") (dict "labels" (.metadata.labels | default dict)) | toYaml }}
+{{- merge (pick .metadata "annotations") (dict "labels" (.metadata.labels | default dict)) | include "kafka-k8s.external.yaml" }}
 {{- end }}
 {{- end }}
 {{- end }}
@@ -17,7 +13,6 @@ only when it creates a claim. Argument: the root, the component of the StatefulS
 {{- end }}
 {{- end }}
 
-{{- /* The labels of this cluster's claims if tools may prune one of them; else nothing. Argument: the root. */}}
 {{- define "kafka-k8s.external.prunedClaims" -}}
 {{- $pruned := "" }}
 {{- if .Release.IsUpgrade }}
@@ -32,13 +27,9 @@ only when it creates a claim. Argument: the root, the component of the StatefulS
 {{- $pruned }}
 {{- end }}
 
-{{- /*
-The version of Kafka that an upgrade replaces by another one; else nothing. If image.digest keeps it, it is in .pinnedVersion instead.
-Argument: the root.
-*/}}
 {{- define "kafka-k8s.external.replacedVersion" -}}
 {{- if .Release.IsUpgrade }}
-{{- $selector := include "kafka-k8s.external.broker.selectorLabels" . | fromYaml | toJson }}
+{{- $selector := include "kafka-k8s.external.broker.selectorLabels" . | include "kafka-k8s.external.validYaml" | fromYaml | toJson }}
 {{- range (lookup "apps/v1" "StatefulSet" .Release.Namespace "").items }}
 {{- $running := get (.metadata.labels | default dict) "app.kubernetes.io/version" }}
 {{- if and (eq $selector (toJson .spec.selector.matchLabels)) (ne $running (include "kafka-k8s.external.version" $)) }}
@@ -52,12 +43,11 @@ Argument: the root.
 {{- end }}
 {{- end }}
 
-{{- /* Problems of an upgrade, as a JSON array. Argument: the root. */}}
 {{- define "kafka-k8s.external.upgrade" -}}
-{{- $after := include "kafka-k8s.external.rendered" . | fromJson }}
+{{- $after := include "kafka-k8s.external.rendered" . | mustFromJson }}
 {{- $before := dict }}
 {{- range $name, $rendered := $after }}
-{{- with include "kafka-k8s.external.running" (list $ $rendered) | fromJson }}
+{{- with include "kafka-k8s.external.running" (list $ $rendered) | mustFromJson }}
 {{- $_ := set $before $name . }}
 {{- end }}
 {{- end }}
@@ -66,7 +56,6 @@ Argument: the root.
 {{- $sets := lookup "apps/v1" "StatefulSet" .Release.Namespace "" }}
 {{- range $sets.items }}
 {{- $labels := .metadata.labels | default dict }}
-{{- /* An umbrella chart may hold others like this one, each with its own name in this label. */}}
 {{- $isAlike := or $.Chart.IsRoot (regexMatch (printf "^%s-[0-9]+[.]" $.Chart.Name) (get $labels "helm.sh/chart")) }}
 {{- if and $isAlike (eq "kafka" (get $labels "app.kubernetes.io/name")) }}
 {{- if include "kafka-k8s.external.owns" (list $ .) }}
@@ -81,34 +70,27 @@ Argument: the root.
 {{- end }}
 {{- end }}
 {{- $unknown := list }}
-{{- /* A real upgrade has a higher revision, and without a cluster, lookup returns no list. Passing with nothing to compare would hide a rename. */}}
 {{- if and $sets.apiVersion (not $isFound) (not $before) (le (int .Release.Revision) 1) }}
 {{- $fix := "Check the namespace, the release's name and the kubectl context" }}
 {{- with $strangers }}{{ $fix = printf "To change a running cluster (%s), set %sfullnameOverride to its name" (join ", " .) (include "kafka-k8s.external.valuesPath" $) }}{{ end }}
 {{- $unknown = printf "%s: no cluster named %s runs in the namespace %s, so these values would start a new, empty cluster. %s. For a new cluster, omit --is-upgrade" .Release.Name (include "kafka-k8s.external.fullname" .) .Release.Namespace $fix | list }}
 {{- end }}
-{{- /* For NOTES.txt. */}}
 {{- $_ := include "kafka-k8s.external.restarts" (dict "before" $before "after" $after) | set . "restarts" }}
 {{- $_ := include "kafka-k8s.external.loginNotes" (list $before $after) | set . "loginNotes" }}
 {{- $_ := include "kafka-k8s.external.claimPatches" (list . $after) | set . "claimPatches" }}
 {{- with printf "%s-broker" (include "kafka-k8s.external.fullname" .) | get $before }}
 {{- $_ := lt (int .set.spec.replicas) (int $.Values.replicaCount) | set $ "addsBrokers" }}
 {{- end }}
-{{- $network := include "kafka-k8s.external.networkChanges" (list . $before $after) | fromJsonArray }}
+{{- $network := include "kafka-k8s.external.networkChanges" (list . $before $after) | mustFromJson }}
 {{- $moved := list }}
-{{- if $before }}{{ $moved = include "kafka-k8s.external.movedUsers" . | fromJsonArray }}{{ end }}
-{{- include "kafka-k8s.external.changes" (dict "before" $before "after" $after "emptied" (include "kafka-k8s.external.emptied" . | fromJson) "root" .) | fromJsonArray | concat $unknown $network $moved | default list | toJson }}
+{{- if $before }}{{ $moved = include "kafka-k8s.external.movedUsers" . | mustFromJson }}{{ end }}
+{{- include "kafka-k8s.external.changes" (dict "before" $before "after" $after "emptied" (include "kafka-k8s.external.emptied" . | mustFromJson) "root" .) | mustFromJson | concat $unknown $network $moved | default list | toJson }}
 {{- end }}
 
-{{- /* Some text if a running object comes from a chart, but from no release. Argo CD and Kustomize only run "helm template". */}}
 {{- define "kafka-k8s.external.isTemplated" -}}
 {{- if and (dig "metadata" "labels" "helm.sh/chart" "" .) (not (dig "metadata" "annotations" "meta.helm.sh/release-name" "" .)) }}x{{ end }}
 {{- end }}
 
-{{- /*
-Some text if a running object belongs to this release. Without a release, the object's Argo CD Application or its cluster must have the
-release's name, or the cluster's name must stay. Argument: the root, the object.
-*/}}
 {{- define "kafka-k8s.external.owns" -}}
 {{- $release := (first .).Release.Name }}
 {{- $annotations := dig "metadata" "annotations" dict (last .) | default dict }}
@@ -119,10 +101,6 @@ release's name, or the cluster's name must stay. Argument: the root, the object.
 {{- else if eq $release (get $annotations "meta.helm.sh/release-name") }}x{{ end }}
 {{- end }}
 
-{{- /*
-Names of the StatefulSets whose pods restart. What only the running pod template has is mostly no change: Kubernetes adds defaults, and Helm
-keeps what other tools add. Argument: the StatefulSets before and after by name.
-*/}}
 {{- define "kafka-k8s.external.restarts" -}}
 {{- $names := list }}
 {{- range $name, $rendered := .after }}
@@ -144,10 +122,6 @@ keeps what other tools add. Argument: the StatefulSets before and after by name.
 {{- join ", " $names }}
 {{- end }}
 
-{{- /*
-Some text if an upgrade removes something that Helm has put into a pod template; else nothing. Argument: the fields that Helm manages, as
-Kubernetes records them; the running pod template; the rendered one.
-*/}}
 {{- define "kafka-k8s.external.dropped" -}}
 {{- $managed := first . }}
 {{- $running := index . 1 }}
@@ -173,7 +147,6 @@ Kubernetes records them; the running pod template; the rendered one.
 {{- include "kafka-k8s.external.differs" (list "" $own (first $after.spec.containers)) }}
 {{- end }}
 
-{{- /* Some text if a tree has anything that another one lacks; else nothing. Argument: the path of both, the tree, the other one. */}}
 {{- define "kafka-k8s.external.differs" -}}
 {{- $path := first . }}
 {{- $own := index . 1 }}
@@ -191,13 +164,11 @@ Kubernetes records them; the running pod template; the rendered one.
 {{- if not $found }}x{{ end }}
 {{- end }}
 {{- else if regexMatch "/(resources/(limits|requests)/.*|sizeLimit|divisor)$" $path }}
-{{- /* Kubernetes stores 0.5 as 500m, and 1024Mi as 1Gi. */}}
 {{- $unit := ternary "kafka-k8s.external.millis" "kafka-k8s.external.bytes" (hasSuffix "/cpu" $path) }}
 {{- if ne (include $unit $own) (include $unit $other) }}x{{ end }}
 {{- else if and (or $own $other) (ne (toJson $own) (toJson $other)) }}x{{ end }}
 {{- end }}
 
-{{- /* The ids of brokers that a Job empties, its name, and whether it is complete or has failed, as JSON. Argument: the root. */}}
 {{- define "kafka-k8s.external.emptied" -}}
 {{- $emptied := dict "ids" list }}
 {{- $name := include "kafka-k8s.external.fullname" . | printf "%s-topics-program" }}
@@ -207,7 +178,6 @@ Kubernetes records them; the running pod template; the rendered one.
 {{- $job := get $files "replicas-job" }}
 {{- $running := lookup "batch/v1" "Job" $.Release.Namespace $job }}
 {{- $emptied = dict "ids" (splitList "," .) "job" $job "gone" (empty $running) "isGitOps" $.isGitOps }}
-{{- /* After a rollback, the brokers that this one emptied may have replicas again. */}}
 {{- range (lookup "batch/v1" "Job" $.Release.Namespace "").items }}
 {{- if and $running (hasPrefix (include "kafka-k8s.external.fullname" $ | printf "%s-replicas-") .metadata.name) }}
 {{- if gt (.metadata.creationTimestamp | default "") ($running.metadata.creationTimestamp | default "") }}
@@ -224,10 +194,6 @@ Kubernetes records them; the running pod template; the rendered one.
 {{- toJson $emptied }}
 {{- end }}
 
-{{- /*
-The StatefulSets of this chart by name, each with the files of its pods, their static volumes, NetworkPolicy and Services, as JSON.
-Argument: the root.
-*/}}
 {{- define "kafka-k8s.external.rendered" -}}
 {{- $sets := dict }}
 {{- $files := dict }}
@@ -235,7 +201,7 @@ Argument: the root.
 {{- $services := dict }}
 {{- range $template := list "broker/bootstrap-service.yaml" "broker/configmap.yaml" "broker/headless-service.yaml" "broker/networkpolicy.yaml" "broker/office-service.yaml" "broker/partners-bootstrap-service.yaml" "broker/partners-service.yaml" "broker/public-bootstrap-service.yaml" "broker/public-service.yaml" "broker/statefulset.yaml" "controller/configmap.yaml" "controller/headless-service.yaml" "controller/networkpolicy.yaml" "controller/statefulset.yaml" "topics/networkpolicy.yaml" }}
 {{- range include (print $.Template.BasePath "/" $template) $ | replace "\r" "" | splitList "\n---\n" }}
-{{- with fromYaml . }}
+{{- with fromYaml (include "kafka-k8s.external.validYaml" .) }}
 {{- if eq .kind "StatefulSet" }}
 {{- $_ := set $sets .metadata.name . }}
 {{- else if eq .kind "NetworkPolicy" }}
@@ -250,17 +216,12 @@ Argument: the root.
 {{- end }}
 {{- $all := dict }}
 {{- range $name, $set := $sets }}
-{{- /* All brokers have the same Services. */}}
 {{- $entrances := ternary $services dict (eq "broker" (get $set.metadata.labels "app.kubernetes.io/component")) }}
 {{- $_ := set $all $name (dict "set" $set "files" (get $files (include "kafka-k8s.external.configMap" $set)) "policy" (get $policies $name) "services" $entrances) }}
 {{- end }}
 {{- toJson $all }}
 {{- end }}
 
-{{- /*
-The StatefulSet that runs under the name of a rendered one, with the same beside it, as JSON; {} if there is none. Argument: the
-root, the rendered one with what belongs to it: whoever may not create volumes or policies may not read them either.
-*/}}
 {{- define "kafka-k8s.external.running" -}}
 {{- $namespace := (first .).Release.Namespace }}
 {{- $rendered := (last .).set }}
@@ -268,7 +229,7 @@ root, the rendered one with what belongs to it: whoever may not create volumes o
 {{- if not (and $set $set.spec.replicas) }}
 {{- $pods := (lookup "v1" "Pod" $namespace "").items }}
 {{- $claims := (lookup "v1" "PersistentVolumeClaim" $namespace "").items }}
-{{- $set = include "kafka-k8s.external.left" (dict "set" $set "rendered" $rendered "pods" $pods "claims" $claims) | fromJson }}
+{{- $set = include "kafka-k8s.external.left" (dict "set" $set "rendered" $rendered "pods" $pods "claims" $claims) | mustFromJson }}
 {{- end }}
 {{- if $set }}
 {{- $policy := dict }}
@@ -276,25 +237,22 @@ root, the rendered one with what belongs to it: whoever may not create volumes o
 {{- $policy = lookup "networking.k8s.io/v1" "NetworkPolicy" $namespace $rendered.metadata.name }}
 {{- end }}
 {{- $services := dict }}
+{{- $files := (lookup "v1" "ConfigMap" $namespace (include "kafka-k8s.external.configMap" $set | default "-")).data }}
 {{- with (last .).services }}
-{{- /* Its name by default, too: the description may have given it another one since. */}}
-{{- range $name := keys . | sortAlpha | concat (list (include "kafka-k8s.external.fullname" (first $) | printf "%s-bootstrap")) }}
+{{- $bootstrap := get ($files | default dict) "facts.properties" | regexFind "(?m)^bootstrap-service=.*" | trimPrefix "bootstrap-service=" }}
+{{- range $name := keys . | sortAlpha | concat (list ($bootstrap | default (include "kafka-k8s.external.fullname" (first $) | printf "%s-bootstrap"))) }}
 {{- $service := lookup "v1" "Service" $namespace $name }}
 {{- if include "kafka-k8s.external.owns" (list (first $) $service) }}
 {{- $_ := set $services $name $service }}
 {{- end }}
 {{- end }}
 {{- end }}
-{{- dict "set" $set "policy" $policy "services" $services "files" (lookup "v1" "ConfigMap" $namespace (include "kafka-k8s.external.configMap" $set | default "-")).data | toJson }}
+{{- dict "set" $set "policy" $policy "services" $services "files" $files | toJson }}
 {{- else }}
 {{- dict | toJson }}
 {{- end }}
 {{- end }}
 
-{{- /*
-What a StatefulSet was before it was scaled to 0, by its claims; or deleted with --cascade=orphan, by its pods, and without any by
-its claims. As JSON; {} if nothing is left. Argument: the StatefulSet, if there is one; the rendered one; pods and claims.
-*/}}
 {{- define "kafka-k8s.external.left" -}}
 {{- $name := .rendered.metadata.name }}
 {{- $pod := .rendered.spec.template }}
@@ -320,7 +278,6 @@ its claims. As JSON; {} if nothing is left. Argument: the StatefulSet, if there 
 {{- $_ := set .set.spec "replicas" $claims }}
 {{- toJson .set }}
 {{- else if or $pods $claims }}
-{{- /* Pods do not say their version; the image does, if its tags are those of Kafka. */}}
 {{- $version := get .rendered.metadata.labels "app.kubernetes.io/version" }}
 {{- if contains (print ":" $version) (first .rendered.spec.template.spec.containers).image }}
 {{- $version = regexFind ":[0-9]+[.][0-9.]+" (first $pod.spec.containers).image | trimPrefix ":" }}
@@ -334,7 +291,6 @@ its claims. As JSON; {} if nothing is left. Argument: the StatefulSet, if there 
 {{- end }}
 {{- end }}
 
-{{- /* The name of the ConfigMap with the files of a StatefulSet's pods. */}}
 {{- define "kafka-k8s.external.configMap" -}}
 {{- range .spec.template.spec.volumes }}
 {{- if eq .name "config" }}

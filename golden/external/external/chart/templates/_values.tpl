@@ -1,25 +1,33 @@
-{{- /*
-Completes .Values, once. Each file includes this first, so that all others know today's values only, in their plain spelling: older names
-become today's, and what is missing gets its default. Helm itself adds no new defaults with --reuse-values. What is wrong is in
-.valueProblems, refused keys of other charts are in .foreignProblems, and the older names that have set a value in .olderNames, by today's.
-Argument: the root.
-*/}}
 {{- define "kafka-k8s.external.values" -}}
 {{- if not (hasKey . "valueProblems") }}
-{{- $known := .Files.Get "known-values.yaml" | fromYaml }}
-{{- /* With the values of another chart, templates would fail before checks.yaml can say why. */}}
-{{- if ne (toString $known.digest) "vc9de45eadc8e" }}
+{{- $known := .Files.Get "known-values.yaml" | include "kafka-k8s.external.validYaml" | fromYaml }}
+{{- if ne (toString $known.digest) "v05b3c67b7e8a" }}
 {{- fail "1 problem(s)\n  chart external: the umbrella chart contains a different chart with the same name, and Helm would mix up their templates. Rename one of the two descriptions. To keep the name of a running cluster, set fullnameOverride." }}
 {{- end }}
-{{- $values := deepCopy .Values }}
-{{- /* Helm removes a null of its user where the chart's own values.yaml has that value, and keeps it with --reuse-values. */}}
-{{- $isOwn := get $values "valuesOf" | default dict | dig "vc9de45eadc8e" false }}
+{{- $values := omit .Values "kafka-k8s-programs" | deepCopy }}
+{{- $refused := include "kafka-k8s.external.umbrellaKeys" (list $values $known) }}
+{{- include "kafka-k8s.external.refuseManyTopics" ($values.topics | default list) }}
+{{- range $section := list $values (get $values "controller") }}
+{{- range $key := ternary (list "extraVolumes" "extraVolumeMounts" "initContainers" "sidecars") list (kindIs "map" $section) }}
+{{- if and (hasKey $section $key) (has (get $section $key | toJson) (list `""` "{}")) }}{{ $_ := set $section $key list }}{{ end }}
+{{- end }}
+{{- end }}
+{{- $old := dict }}
+{{- include "kafka-k8s.external.oldLayout" (list $values $old) }}
+{{- $rules := .Files.Get "allowed-values.json" | required "allowed-values.json is missing. Copy the whole folder of the chart" | mustFromJson }}
+{{- $dry := dict "definitions" $rules.definitions "defaults" $known.defaults "valid" dict "nearest" dict "rules" $rules }}
+{{- $_ := set $dry "dry" $dry }}
+{{- $context := dict "prune" true }}
+{{- range $key, $part := $dry }}{{ $_ := set $context $key $part }}{{ end }}
+{{- $invalid := include "kafka-k8s.external.check" (list $values $rules "" $context) }}
+{{- $_ := unset $values "umbrellaKeys" }}
+{{- $isOwn := get $values "valuesOf" | default dict | dig "v05b3c67b7e8a" false }}
+{{- $_ := and $isOwn (eq (len $values.valuesOf) 1) | set $old "hasOwnDefaults" }}
 {{- $_ := unset $values "valuesOf" }}
 {{- $given := dict }}
 {{- $nulls := list }}
 {{- range $path, $any := merge dict $known.defaults $known.renamed }}
 {{- $section := $values }}
-{{- /* A section without anything, such as "storage:" above comments, sets nothing. */}}
 {{- $isSet := $isOwn }}
 {{- range splitList "." $path | initial }}
 {{- $isSection := kindIs "map" (get $section .) }}
@@ -28,7 +36,7 @@ Argument: the root.
 {{- end }}
 {{- $key := splitList "." $path | last }}
 {{- if not (hasKey $section $key) }}
-{{- if $isSet }}{{ $nulls = append $nulls $path }}{{ end }}
+{{- if and $isSet (not (contains (print "\n" $path ":") $invalid)) }}{{ $nulls = append $nulls $path }}{{ end }}
 {{- else if kindIs "invalid" (get $section $key) }}
 {{- $nulls = append $nulls $path }}
 {{- $_ := unset $section $key }}
@@ -37,7 +45,6 @@ Argument: the root.
 {{- $_ := unset $section $key }}
 {{- end }}
 {{- end }}
-{{- /* What is left are keys of other charts, and their texts where this chart has a map or a list. Keys with x- only contain anchors. */}}
 {{- $type := get $values "service" | default dict | dig "type" "" }}
 {{- $foreign := dict }}
 {{- range $key, $value := $values }}
@@ -57,13 +64,11 @@ Argument: the root.
 {{- end }}
 {{- end }}
 {{- include "kafka-k8s.external.spell" (list $given $known.types) }}
-{{- /* In a map, null removes an entry that another file of values has. */}}
 {{- range $entries := $given }}
 {{- range $key, $value := ternary $entries dict (kindIs "map" $entries) }}
 {{- if kindIs "invalid" $value }}{{ $_ := unset $entries $key }}{{ end }}
 {{- end }}
 {{- end }}
-{{- /* Clients of a bootstrap service that is published come from anywhere, unless peers are named. */}}
 {{- if and (has $type (list "NodePort" "LoadBalancer")) (not (hasKey $given "networkPolicy.clientPeers")) }}
 {{- range $path := $known.openIfPublished }}
 {{- if or (not (hasKey $given $path)) (eq (get $given $path | toJson) (get $known.defaults $path | toJson)) }}
@@ -71,24 +76,22 @@ Argument: the root.
 {{- end }}
 {{- end }}
 {{- end }}
-{{- /* Where both names have a value, one that is the default of today does not count. */}}
 {{- $problems := list }}
 {{- $olderNames := dict }}
-{{- range $old, $paths := $known.renamed }}
-{{- $value := get $given $old }}
-{{- range $path := ternary $paths list (hasKey $given $old) }}
+{{- range $older, $paths := $known.renamed }}
+{{- $value := get $given $older }}
+{{- range $path := ternary $paths list (hasKey $given $older) }}
 {{- $default := get $known.defaults $path }}
 {{- $now := ternary (get $given $path) $default (hasKey $given $path) }}
 {{- if eq (toString $now) (toString $default) }}
 {{- $_ := set $given $path $value }}
-{{- $_ := set $olderNames $path $old }}
+{{- $_ := set $olderNames $path $older }}
 {{- else if not (has (toString $value) (list (toString $now) (toString $default))) }}
-{{- $option := printf "--set %s%s=null" (include "kafka-k8s.external.valuesPath" $) $old }}
-{{- $problems = append $problems (printf "%s: is the older name of %s, and the two values differ (%s and %s). Remove %s. If the release has stored it, upgrade with --reset-then-reuse-values %s" $old $path (toJson $value) (toJson $now) $old $option) }}
+{{- $option := printf "--set %s%s=null" (include "kafka-k8s.external.valuesPath" $) $older }}
+{{- $problems = append $problems (printf "%s: is the older name of %s, and the two values differ (%s and %s). Remove %s. If the release has stored it, upgrade with --reset-then-reuse-values %s" $older $path (toJson $value) (toJson $now) $older $option) }}
 {{- end }}
 {{- end }}
 {{- end }}
-{{- /* Older charts had the time for the shutdown alone there: brokers did not wait before it. */}}
 {{- with get $given "terminationGracePeriodSeconds" }}
 {{- if and (lt (int .) 210) (ne (int .) (int $known.defaults.terminationGracePeriodSeconds)) }}
 {{- $_ := add . 180 | max 210 | set $given "terminationGracePeriodSeconds" }}
@@ -106,7 +109,6 @@ Argument: the root.
 {{- $_ := ternary (get $given $path) $default (hasKey $given $path) | set $section (splitList "." $path | last) }}
 {{- end }}
 {{- end }}
-{{- /* Older charts had what pods have anyway in these two values. */}}
 {{- $common := dict "podLabels" ($values.commonLabels | default dict) }}
 {{- range $path, $entries := merge dict $known.described $common }}
 {{- $own := get $values $path | default dict }}
@@ -117,14 +119,24 @@ Argument: the root.
 {{- end }}
 {{- end }}
 {{- $_ := set . "Values" $values }}
-{{- $state := merge dict $known.otherCharts.fixed }}
+{{- $state := merge (pick $old "records") $known.otherCharts.fixed }}
 {{- range $layer := list $known.defaults $given }}
 {{- range $path, $value := $layer }}{{ $_ := set $state $path $value }}{{ end }}
 {{- end }}
 {{- range $key, $value := $values.config }}{{ $_ := set $state (print "config." $key) $value }}{{ end }}
-{{- $answers := include "kafka-k8s.external.foreign" (list "" $foreign $known.otherCharts.rows $state) }}
-{{- $_ := print $answers (include "kafka-k8s.external.sameNames" .) | replace "\r" "" | splitList "\n" | compact | uniq | set . "foreignProblems" }}
+{{- $answers := include "kafka-k8s.external.foreign" (list "" $foreign $known.otherCharts.rows $dry $state) }}
+{{- $meanings := include "kafka-k8s.external.otherMeanings" (list . $old $foreign $answers $known.defaults) }}
+{{- $refused = print $refused $invalid $answers (include "kafka-k8s.external.sameNames" .) (ternary "" $meanings (empty $answers)) }}
+{{- range $name, $lines := dict "foreignProblems" $refused "otherMeanings" $meanings }}
+{{- $_ := replace "\r" "" $lines | splitList "\n" | compact | uniq | set $ $name }}
+{{- end }}
+{{- $_ := set . "idleSections" $old.idle }}
+{{- $_ := set . "hasInvalidValues" (ne $invalid "") }}
 {{- $_ := set . "valueProblems" $problems }}
 {{- $_ := set . "olderNames" $olderNames }}
+{{- with include "kafka-k8s.external.sizeProblems" . | replace "\r" "" | splitList "\n" | compact }}
+{{- $all := concat . $.foreignProblems }}
+{{- fail (printf "%d problem(s)\n  %s." (len $all) (join ".\n  " $all)) }}
+{{- end }}
 {{- end }}
 {{- end }}

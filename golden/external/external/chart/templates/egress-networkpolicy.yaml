@@ -21,7 +21,7 @@ spec:
   {{- /* Endpoints of the API server */}}
   {{- if .Values.networkPolicy.egress.apiServer }}
   egress:
-  {{- toYaml .Values.networkPolicy.egress.apiServer | nindent 2 }}
+  {{- include "kafka-k8s.external.yaml" .Values.networkPolicy.egress.apiServer | nindent 2 }}
   {{- end }}
   podSelector:
     matchExpressions:
@@ -71,7 +71,7 @@ spec:
     {{- /* DNS servers */}}
     {{- if .Values.networkPolicy.egress.dns }}
     to:
-    {{- toYaml .Values.networkPolicy.egress.dns | nindent 4 }}
+    {{- include "kafka-k8s.external.yaml" .Values.networkPolicy.egress.dns | nindent 4 }}
     {{- end }}
   {{- /* Service mesh with sidecars */}}
   {{- if list "istio-sidecar" "linkerd" | has .Values.serviceMesh }}
@@ -96,13 +96,13 @@ spec:
     - namespaceSelector:
         matchLabels:
           {{- /* Service mesh */}}
-          {{- if eq .Values.serviceMesh "linkerd" }}
-          kubernetes.io/metadata.name: linkerd
-          {{- else }}
+          {{- if eq .Values.serviceMesh "istio-sidecar" }}
           kubernetes.io/metadata.name: istio-system
+          {{- else }}
+          kubernetes.io/metadata.name: linkerd
           {{- end }}
   {{- end }}
-  {{- with .Values.networkPolicy.egress.destinations }}{{ toYaml . | nindent 2 }}{{ end }}
+  {{- with .Values.networkPolicy.egress.destinations }}{{ include "kafka-k8s.external.yaml" . | nindent 2 }}{{ end }}
   podSelector:
     matchLabels:
       app.kubernetes.io/instance: {{ include "kafka-k8s.external.fullname" . | quote }}

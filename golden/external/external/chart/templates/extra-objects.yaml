@@ -1,5 +1,5 @@
 {{ include "kafka-k8s.external.values" . -}}
 {{- range .Values.extraObjects }}
 ---
-{{ toYaml . }}
+{{ include "kafka-k8s.external.yaml" . }}
 {{- end }}

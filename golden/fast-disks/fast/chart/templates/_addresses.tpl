@@ -1,5 +1,7 @@
-{{- /* What is wrong with the IP families, the egress rules, the service mesh and the load balancers, each problem in a line. Argument: the root. */}}
 {{- define "kafka-k8s.fast.networkProblems" -}}
+{{- if regexMatch (include "kafka-k8s.fast.fullname" . | printf "^%s-(.*-headless|(bootstrap|broker.*-[0-9]+)-[a-z0-9]+)$") .Values.service.name }}
+service.name: {{ .Values.service.name }} is reserved for another Service of this chart. Use a different name
+{{- end }}
 {{- if and (gt (len .Values.ipFamilies) 1) (not (hasSuffix "DualStack" .Values.ipFamilyPolicy)) }}
 ipFamilies: Kubernetes rejects two IP families for a single-stack Service. Set ipFamilyPolicy to PreferDualStack, or list one IP family
 {{- end }}
@@ -20,7 +22,7 @@ ipFamilies: Kubernetes rejects two IP families for a single-stack Service. Set i
 {{- if not .Values.networkPolicy.enabled }}
 networkPolicy.egress.enabled: needs NetworkPolicies, which are turned off. Set networkPolicy.enabled to true. Only if the namespace allows egress, you can turn off both values instead
 {{- else if not .Values.networkPolicy.egress.destinations }}
-{{- if eq (get (include "kafka-k8s.fast.config" . | fromJson) "remote.log.storage.system.enable" | toString) "true" }}
+{{- if eq (get (include "kafka-k8s.fast.config" . | mustFromJson) "remote.log.storage.system.enable" | toString) "true" }}
 networkPolicy.egress.destinations: is empty, so the brokers could not connect to their remote storage. Add that destination, e.g. {to: [{ipBlock: {cidr: 10.20.0.0/16}}], ports: [{port: 443}]}
 {{- end }}
 {{- end }}
@@ -42,7 +44,6 @@ serviceMesh: the proxy of {{ $.Values.serviceMesh }} needs port {{ . }}, which a
 {{- end }}
 {{- end }}
 
-{{- /* The peers of a listener, as JSON: the default includes the namespaces of applications. Arguments: the peers, the namespaces. */}}
 {{- define "kafka-k8s.fast.withApplications" -}}
 {{- $peers := first . | default list }}
 {{- if eq (toJson $peers) `[{"podSelector":{}}]` }}
@@ -53,12 +54,11 @@ serviceMesh: the proxy of {{ $.Values.serviceMesh }} needs port {{ . }}, which a
 {{- toJson $peers }}
 {{- end }}
 
-{{- /* A line if no peer of a listener can select pods in a namespace. Arguments: the root, the listener, the namespace, who runs there. */}}
 {{- define "kafka-k8s.fast.unreachable" -}}
 {{- $root := first . }}
 {{- $listener := index . 1 }}
 {{- $namespace := index . 2 }}
-{{- $peers := include "kafka-k8s.fast.withApplications" (list (get $root.Values.listeners $listener).peers (list $namespace)) | fromJsonArray }}
+{{- $peers := include "kafka-k8s.fast.withApplications" (list (get $root.Values.listeners $listener).peers (list $namespace)) | mustFromJson }}
 {{- $matches := or (not $peers) (not $root.Values.networkPolicy.enabled) }}
 {{- range $peers }}
 {{- $selected := ternary (dig "namespaceSelector" "matchLabels" "kubernetes.io/metadata.name" $namespace .) $root.Release.Namespace (hasKey . "namespaceSelector") }}
@@ -69,10 +69,8 @@ listeners.{{ $listener }}.peers: select no pod in the namespace {{ $namespace }}
 {{- end }}
 {{- end }}
 
-{{- /* Not empty if applications of a listener name their namespaces. Arguments: the root, the listener. */}}
 {{- define "kafka-k8s.fast.hasOtherNamespaces" -}}
 {{- end }}
 
-{{- /* Applications of the description that cannot reach their listener, each in a line. Argument: the root. */}}
 {{- define "kafka-k8s.fast.applicationProblems" -}}
 {{- end }}

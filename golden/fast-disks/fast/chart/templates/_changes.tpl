@@ -1,14 +1,10 @@
-{{- /*
-What harms data or clients and is not accepted, and what Kubernetes would refuse, as a JSON array. Argument: the StatefulSets before and
-after by name, each with the files of its pods, their static volumes, NetworkPolicy and Services; the brokers that a Job empties; the root.
-*/}}
 {{- define "kafka-k8s.fast.changes" -}}
 {{- $harms := list }}
 {{- $refused := list }}
 {{- $release := .root.Release }}
 {{- $values := include "kafka-k8s.fast.valuesPath" .root }}
-{{- $quorum := include "kafka-k8s.fast.quorum" .before | fromJson }}
-{{- $next := include "kafka-k8s.fast.quorum" .after | fromJson }}
+{{- $quorum := include "kafka-k8s.fast.quorum" .before | mustFromJson }}
+{{- $next := include "kafka-k8s.fast.quorum" .after | mustFromJson }}
 {{- $from := include "kafka-k8s.fast.phase" .before }}
 {{- $to := include "kafka-k8s.fast.phase" .after }}
 {{- $step := print $from $to }}
@@ -26,13 +22,13 @@ after by name, each with the files of its pods, their static volumes, NetworkPol
 {{- $harms = append $harms (list "coordination" $release.Name (printf "would change from %s to %s. The cluster would start without your topics. %s" $quorum.kind $next.kind $instead)) }}
 {{- end }}
 {{- else if and $quorum.set (eq $quorum.set $next.set) (ne (toJson $quorum.members) (toJson $next.members)) }}
-{{- $harms = append $harms (include "kafka-k8s.fast.voters" (list $quorum $values $next) | fromJsonArray) }}
+{{- $harms = append $harms (include "kafka-k8s.fast.voters" (list $quorum $.root (get $.before $next.set) (get $.after $next.set) $next) | mustFromJson) }}
 {{- end }}
 {{- range $name, $running := .before }}
 {{- $rendered := get $.after $name }}
 {{- if $rendered }}
-{{- $old := include "kafka-k8s.fast.facts" $running | fromJson }}
-{{- $new := include "kafka-k8s.fast.facts" $rendered | fromJson }}
+{{- $old := include "kafka-k8s.fast.facts" $running | mustFromJson }}
+{{- $new := include "kafka-k8s.fast.facts" $rendered | mustFromJson }}
 {{- $both := min $old.replicas $new.replicas | int }}
 {{- range list
   (list "cluster-id" "cluster-id" $release.Name "cluster id" "" "Kafka rejects data with a different cluster id, so restarted pods would fail")
@@ -45,7 +41,6 @@ after by name, each with the files of its pods, their static volumes, NetworkPol
 {{- $from := get $old (first .) }}
 {{- $to := get $new (first .) }}
 {{- if eq "node-ids" (first .) }}
-{{- /* Claims alone do not show their ids. */}}
 {{- $from = ternary (slice $old.ids 0 $both | join ", ") "" (not (empty (or $running.files $running.set.spec.selector))) }}
 {{- $to = slice $new.ids 0 $both | join ", " }}
 {{- end }}
@@ -54,18 +49,17 @@ after by name, each with the files of its pods, their static volumes, NetworkPol
 {{- $harms = append $harms (list (index . 1) (index . 2) (printf "%s would change from %s to %s. %s" (index . 3) $from $to (last .))) }}
 {{- end }}
 {{- end }}
-{{- /* Controllers vote already while brokers still have their metadata from ZooKeeper. */}}
 {{- if and $old.early (ne $old.voters $new.voters) }}
-{{- $voters := include "kafka-k8s.fast.quorum" (dict $name $running) | fromJson }}
-{{- $others := include "kafka-k8s.fast.quorum" (dict $name $rendered) | fromJson }}
-{{- $harms = append $harms (include "kafka-k8s.fast.voters" (list $voters $values $others) | fromJsonArray) }}
+{{- $voters := include "kafka-k8s.fast.quorum" (dict $name $running) | mustFromJson }}
+{{- $others := include "kafka-k8s.fast.quorum" (dict $name $rendered) | mustFromJson }}
+{{- $harms = append $harms (include "kafka-k8s.fast.voters" (list $voters $.root $running $rendered $others) | mustFromJson) }}
 {{- end }}
-{{- $harms = include "kafka-k8s.fast.clients" (dict "before" $running "after" $rendered "name" $name "namespace" $release.Namespace "values" $values "root" $.root) | fromJsonArray | concat $harms }}
+{{- $harms = include "kafka-k8s.fast.clients" (dict "before" $running "after" $rendered "name" $name "namespace" $release.Namespace "values" $values "root" $.root) | mustFromJson | concat $harms }}
 {{- $lacks := list }}
 {{- $needs := list }}
 {{- if and $old.offers $new.offers (eq $quorum.kind $next.kind) }}
-{{- $lacks = include "kafka-k8s.fast.missing" (list $old.uses $new.offers) | fromJsonArray }}
-{{- $needs = include "kafka-k8s.fast.missing" (list $new.uses $old.offers) | fromJsonArray }}
+{{- $lacks = include "kafka-k8s.fast.missing" (list $old.uses $new.offers) | mustFromJson }}
+{{- $needs = include "kafka-k8s.fast.missing" (list $new.uses $old.offers) | mustFromJson }}
 {{- end }}
 {{- if or $lacks $needs }}
 {{- $advice := "Follow the steps of TlsStep in the description, one upgrade at a time" }}
@@ -81,10 +75,10 @@ after by name, each with the files of its pods, their static volumes, NetworkPol
 {{- if eq "broker" (get $rendered.set.metadata.labels "app.kubernetes.io/component") }}
 {{- $count := sub $old.replicas $new.replicas }}
 {{- $instead = printf "First keep %sreplicaCount at %d, and set %sleavingBrokers to %d and %srebalancing to 50Mi, so that a Job moves the replicas" $values (int $old.replicas) $values $count $values }}
-{{- $factor := get (include "kafka-k8s.fast.properties" $running.files | fromJson) "default.replication.factor" | default "1" | int }}
+{{- $factor := get (include "kafka-k8s.fast.properties" $running.files | mustFromJson) "default.replication.factor" | default "1" | int }}
 {{- $brokers := 0 }}
 {{- range $.after }}
-{{- $others := include "kafka-k8s.fast.facts" . | fromJson }}
+{{- $others := include "kafka-k8s.fast.facts" . | mustFromJson }}
 {{- if $others.broker }}{{ $brokers = add $brokers $others.replicas }}{{ end }}
 {{- end }}
 {{- if lt (int $brokers) $factor }}
@@ -96,7 +90,6 @@ after by name, each with the files of its pods, their static volumes, NetworkPol
 {{- $refused = append $refused (printf "%s: after this scale-down, %sleavingBrokers=%d would move the replicas off even more brokers. Set it to 0" $name $values (int64 $.root.Values.leavingBrokers)) }}
 {{- end }}
 {{- with include "kafka-k8s.fast.held" (list $.emptied $old $new.replicas $release.Namespace $instead) }}
-{{- /* Accepted for this number only: values of an upgrade stay for the next. */}}
 {{- $harms = append $harms (list "fewer-brokers" $name (printf "would scale down from %d to %d brokers. The replicas on the removed brokers would be lost, and some partitions may have no other replica. %s" (int $old.replicas) (int $new.replicas) .) (printf ":%d" (int $new.replicas))) }}
 {{- end }}
 {{- end }}
@@ -125,8 +118,8 @@ after by name, each with the files of its pods, their static volumes, NetworkPol
 {{- $fields := list }}
 {{- $afterwards := list }}
 {{- $kept := list }}
-{{- $before := include "kafka-k8s.fast.immutable" $running.set | fromJson }}
-{{- range $field, $value := include "kafka-k8s.fast.immutable" $rendered.set | fromJson }}
+{{- $before := include "kafka-k8s.fast.immutable" $running.set | mustFromJson }}
+{{- range $field, $value := include "kafka-k8s.fast.immutable" $rendered.set | mustFromJson }}
 {{- if and (hasKey $before $field) (ne $value (get $before $field)) }}
 {{- if hasPrefix "the size" $field }}
 {{- $sizes := list }}
@@ -152,7 +145,6 @@ after by name, each with the files of its pods, their static volumes, NetworkPol
 {{- with $fields }}
 {{- $command := printf "kubectl delete statefulset %s -n %s --cascade=orphan" $name $release.Namespace }}
 {{- if has "the selector" . }}
-{{- /* Neither the new set nor Services find pods with the labels of before. */}}
 {{- $labels := $running.set.spec.selector.matchLabels }}
 {{- $next := $rendered.set.spec.selector.matchLabels }}
 {{- $command = printf "%s && kubectl label pods -n %s -l %s --overwrite %s" $command $release.Namespace (include "kafka-k8s.fast.pairs" $labels | replace " " ",") (include "kafka-k8s.fast.pairs" $next) }}
@@ -168,10 +160,9 @@ after by name, each with the files of its pods, their static volumes, NetworkPol
 {{- end }}
 {{- range $name, $running := .before }}
 {{- $component := get ($running.set.metadata.labels | default dict) "app.kubernetes.io/component" }}
-{{- /* What another coordination leaves behind is said already, and after a migration nobody needs ZooKeeper. */}}
 {{- $left := or $moves (ne $quorum.kind $next.kind) (and (eq $step "44") (eq $component "zookeeper")) }}
 {{- if not (or (hasKey $.after $name) (and $left (has $component (list "controller" "zookeeper")))) }}
-{{- $old := include "kafka-k8s.fast.facts" $running | fromJson }}
+{{- $old := include "kafka-k8s.fast.facts" $running | mustFromJson }}
 {{- if include "kafka-k8s.fast.held" (list $.emptied $old 0 $release.Namespace "") | or (not $old.broker) }}
 {{- $instead := "Keep its name, or first move its replicas to other brokers" }}
 {{- $cluster := dig "spec" "selector" "matchLabels" "app.kubernetes.io/instance" "" $running.set }}
@@ -194,10 +185,6 @@ after by name, each with the files of its pods, their static volumes, NetworkPol
 {{- toJson $problems }}
 {{- end }}
 
-{{- /*
-Why brokers may not go yet; nothing if a Job has emptied them. Argument: what a Job empties; facts of their StatefulSet; the ordinal from
-which on they go; the namespace; what to do otherwise.
-*/}}
 {{- define "kafka-k8s.fast.held" -}}
 {{- $emptied := index . 0 | default dict }}
 {{- $old := index . 1 }}
@@ -217,10 +204,6 @@ which on they go; the namespace; what to do otherwise.
 {{- end }}
 {{- end }}
 
-{{- /*
-The instruction to set a value: with a flag, unless Argo CD or Flux applies the chart. Argument: the root, the value's name in this chart,
-its content as a word or a JSON array.
-*/}}
 {{- define "kafka-k8s.fast.setValue" -}}
 {{- $name := print (include "kafka-k8s.fast.valuesPath" (first .)) (index . 1) }}
 {{- if (first .).isGitOps }}
@@ -230,22 +213,17 @@ its content as a word or a JSON array.
 {{- end }}
 {{- end }}
 
-{{- /* What comes before the names of this chart's values: empty, or those of a subchart, each with a dot. Argument: the root. */}}
 {{- define "kafka-k8s.fast.valuesPath" -}}
 {{- range .Template.BasePath | trimSuffix "/templates" | splitList "/charts/" | rest }}
 {{- print . "." }}
 {{- end }}
 {{- end }}
 
-{{- /*
-How far a migration is, from 0, ZooKeeper, to 4, KRaft; nothing for brokers that are controllers. Argument: StatefulSets by name, each with the
-files of its pods.
-*/}}
 {{- define "kafka-k8s.fast.phase" -}}
 {{- $brokers := dict }}
 {{- $controllers := dict }}
 {{- range . }}
-{{- $settings := include "kafka-k8s.fast.properties" .files | fromJson }}
+{{- $settings := include "kafka-k8s.fast.properties" .files | mustFromJson }}
 {{- if eq "controller" (get $settings "process.roles") }}
 {{- $controllers = $settings }}
 {{- else if or (hasKey $settings "zookeeper.connect") (hasKey $settings "process.roles") }}
@@ -260,7 +238,6 @@ files of its pods.
 {{- end }}
 {{- end }}
 
-{{- /* The harm of other members of a quorum, as a JSON array. Argument: the quorum before; what comes before the names of values; the quorum after. */}}
 {{- define "kafka-k8s.fast.voters" -}}
 {{- $old := first . }}
 {{- $new := last . }}
@@ -274,16 +251,11 @@ files of its pods.
 {{- end }}
 {{- end }}
 
-{{- /*
-Who keeps the metadata, as JSON: in words, their StatefulSet, and their addresses by id; servers of a ZooKeeper that others run by
-themselves. Argument: StatefulSets by name, each with the files of its pods.
-*/}}
 {{- define "kafka-k8s.fast.quorum" -}}
 {{- $quorum := dict "kind" "" "set" "" "members" dict }}
-{{- /* From then on, brokers do not ask ZooKeeper any more. */}}
 {{- $withKRaft := has (include "kafka-k8s.fast.phase" .) (list "3" "4") }}
 {{- range $name, $running := . }}
-{{- $settings := include "kafka-k8s.fast.properties" $running.files | fromJson }}
+{{- $settings := include "kafka-k8s.fast.properties" $running.files | mustFromJson }}
 {{- $roles := get $settings "process.roles" }}
 {{- $members := dict }}
 {{- if and $settings.dataDir $withKRaft }}
@@ -296,12 +268,10 @@ themselves. Argument: StatefulSets by name, each with the files of its pods.
 {{- $quorum = dict "kind" "ZooKeeper" "set" $name "members" $members }}
 {{- else if contains "controller" $roles }}
 {{- range get $settings "controller.quorum.voters" | splitList "," }}
-{{- /* Not the port: what pods use is compared below. */}}
 {{- $_ := set $members (regexFind "^[^@]*" .) (regexFind "[^@]*$" . | regexFind "^.*:" | trimSuffix ":") }}
 {{- end }}
 {{- $quorum = dict "kind" (ternary "dedicated controllers" "combined mode" (eq $roles "controller")) "set" $name "members" $members }}
 {{- else if and $roles (not $quorum.kind) }}
-{{- /* Brokers show that there are controllers, even if their StatefulSet was deleted. */}}
 {{- $quorum = dict "kind" "dedicated controllers" "set" "" "members" dict }}
 {{- else if not $quorum.kind }}
 {{- with get $settings "zookeeper.connect" }}
@@ -315,7 +285,6 @@ themselves. Argument: StatefulSets by name, each with the files of its pods.
 {{- toJson $quorum }}
 {{- end }}
 
-{{- /* What pods use of others and do not find there, as a JSON array. Argument: what they use; what the others offer. */}}
 {{- define "kafka-k8s.fast.missing" -}}
 {{- $missing := list }}
 {{- $offered := last . }}
@@ -327,11 +296,10 @@ themselves. Argument: StatefulSets by name, each with the files of its pods.
 {{- toJson $missing }}
 {{- end }}
 
-{{- /* What the data of a StatefulSet depends on, as JSON. Argument: the StatefulSet and the files of its pods. */}}
 {{- define "kafka-k8s.fast.facts" -}}
-{{- $settings := include "kafka-k8s.fast.properties" .files | fromJson }}
+{{- $settings := include "kafka-k8s.fast.properties" .files | mustFromJson }}
 {{- if not (hasKey $settings "uses") }}
-{{- $settings = include "kafka-k8s.fast.olderFacts" (list $settings .files .set) | fromJson | merge $settings }}
+{{- $settings = include "kafka-k8s.fast.olderFacts" (list $settings .files .set) | mustFromJson | merge $settings }}
 {{- end }}
 {{- $nodeIds := get $settings "node-ids" | default "0" | splitList " " }}
 {{- $ids := list }}
@@ -372,7 +340,6 @@ themselves. Argument: StatefulSets by name, each with the files of its pods.
   | merge (pick $settings "cluster-id" "node-ids" "remote-storage" "claims-when-scaled" "claims-when-deleted" "format") | toJson }}
 {{- end }}
 
-{{- /* Which folder of which volume a path is in the first pod, wherever it is mounted. Argument: the StatefulSet, the path. */}}
 {{- define "kafka-k8s.fast.place" -}}
 {{- $set := first . }}
 {{- $path := last . | trim }}
@@ -383,7 +350,6 @@ themselves. Argument: StatefulSets by name, each with the files of its pods.
 {{- range $volume := $set.spec.template.spec.volumes }}
 {{- $_ := set $volumes .name (printf "%s %s" (omit . "name" | keys | first) .name) }}
 {{- with .persistentVolumeClaim }}
-{{- /* That of the first pod, whichever this is. */}}
 {{- $_ := set $volumes $volume.name (regexReplaceAll (printf "-%s-[0-9]+$" $set.metadata.name) .claimName (printf "-%s-0" $set.metadata.name) | print "claim ") }}
 {{- end }}
 {{- end }}
@@ -396,7 +362,6 @@ themselves. Argument: StatefulSets by name, each with the files of its pods.
 {{- printf "%s on %s" (clean (print "/" (default "" $mount.subPath) "/" (trimPrefix $mount.mountPath $path))) (get $volumes $mount.name | default "the container") }}
 {{- end }}
 
-{{- /* Labels as kubectl takes them, with blanks between them. */}}
 {{- define "kafka-k8s.fast.pairs" -}}
 {{- $pairs := list }}
 {{- range $label, $text := . }}
@@ -405,7 +370,6 @@ themselves. Argument: StatefulSets by name, each with the files of its pods.
 {{- join " " $pairs }}
 {{- end }}
 
-{{- /* What Kubernetes lets nobody change in a StatefulSet, as JSON: texts by what they are; {} for one known by its pods. */}}
 {{- define "kafka-k8s.fast.immutable" -}}
 {{- $fields := dict }}
 {{- if .spec.selector }}
@@ -428,7 +392,6 @@ themselves. Argument: StatefulSets by name, each with the files of its pods.
 {{- toJson $fields }}
 {{- end }}
 
-{{- /* What is set in server.properties or zoo.cfg, with the facts of the pods, as JSON. Argument: the files of pods. */}}
 {{- define "kafka-k8s.fast.properties" -}}
 {{- $properties := dict }}
 {{- range $file := list "server.properties" "zoo.cfg" "facts.properties" }}

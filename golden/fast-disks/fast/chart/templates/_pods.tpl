@@ -1,16 +1,13 @@
-{{- /* The user's own logging configuration, as a YAML block can hold it; else nothing. Argument: the root. */}}
 {{- define "kafka-k8s.fast.logConfiguration" -}}
 {{- with .Values.logConfiguration | default "" | trimPrefix "\ufeff" | replace "\r\n" "\n" | trimAll " \t\r\n" }}{{ print . "\n" }}{{ end }}
 {{- end }}
 
-{{- /* Problems of that configuration, each in a line. Argument: the root, a pattern that finds secrets. */}}
 {{- define "kafka-k8s.fast.logProblems" }}
 {{- $values := (first .).Values }}
 {{- with include "kafka-k8s.fast.logConfiguration" (first .) }}
 {{- if ne $values.logLevel "INFO" }}
 logConfiguration: replaces the chart's file, so logLevel has no effect. Set logLevel to INFO, and set the level in your file
 {{- end }}
-{{- /* A pattern reads an invalid byte as U+FFFD. */}}
 {{- if and (regexMatch `\x{fffd}` .) (not (contains "\ufffd" .)) }}
 logConfiguration: is not valid UTF-8 text. The file may use another encoding, such as UTF-16 or Latin-1. Save it as UTF-8
 {{- else if regexMatch `[\x00-\x08\x0b-\x1f\x7f-\x9f\x{2028}\x{2029}\x{feff}\x{fffe}\x{ffff}]` . }}
@@ -33,7 +30,6 @@ logConfiguration: writes the file {{ $file }}, which is not on a writable volume
 {{- end }}
 {{- end }}
 
-{{- /* Autoscalers in extraObjects that harm the pods of a StatefulSet, each in a line. Argument: the root. */}}
 {{- define "kafka-k8s.fast.scalerProblems" }}
 {{- $statefulSets := include "kafka-k8s.fast.statefulSets" . | splitList "\n" }}
 {{- $objects := list }}

@@ -1,4 +1,3 @@
-{{- /* What values.schema.json cannot see: values that do not fit together, each problem in a line. Argument: the root. */}}
 {{- define "kafka-k8s.fast.problems" }}
 {{- $root := . }}
 {{- $secret := `(?i)(pass(word|wd|phrase)|secret|token|credentials?([._-]?json)?|jaas[._-]?config|connection[._-]?string|auth[._-]?user[._-]?info|(access|account|api|encryption|license|master|private|secret|shared|signing)[._-]?key|(^|[._-]|db|pg|admin|root|user)pass|[._-](pw|pwd))([._-]?[0-9]+)?( *= *|["']? *: +|["'] *: *)["']?([^$"' ;,&*/{%]|[{][^{]|%[^%])|(^| )--?[a-z0-9.-]*(pass(word|wd|phrase)|secret|token|credentials?([._-]?json)?|jaas[._-]?config|connection[._-]?string|auth[._-]?user[._-]?info|(access|account|api|encryption|license|master|private|secret|shared|signing)[._-]?key|(^|[._-]|db|pg|admin|root|user)pass|[._-](pw|pwd))([._-]?[0-9]+)? +["']?[^$"' -]|://[^/ :@]*:[^$/ @][^/ @]*@|-----BEGIN [A-Z ]*PRIVATE KEY|authorization["']? *[:=] *["']?(basic|bearer) +[a-z0-9]|\b(AKIA[0-9A-Z]{16}|gh[opsu]_[0-9a-z]{36}|eyJ[0-9a-z_-]{8,}[.]eyJ[0-9a-z_-]{8,})` }}
@@ -55,7 +54,7 @@ image.tag: {{ $image }} cannot read the configuration files of this chart, which
 {{- if regexMatch "(^|/)(bitnami[a-z]*/kafka|cp-kafka|cp-server|cp-enterprise-kafka)$" .Values.image.repository }}
 image.repository: {{ .Values.image.repository }} does not have Kafka in the directories that this chart expects. Use apache/kafka, or generate a chart for that image
 {{- end }}
-{{- $config := include "kafka-k8s.fast.config" . | fromJson }}
+{{- $config := include "kafka-k8s.fast.config" . | mustFromJson }}
 {{- include "kafka-k8s.fast.settingProblems" (list . "config" $config $config) }}
 {{- $copies := print (get $config "remote.log.metadata.manager.impl.prefix" | default "rlmm.config.") "remote.log.metadata.topic.replication.factor" }}
 {{- if and (eq (get $config "remote.log.storage.system.enable") "true") (gt (get $config $copies | include "kafka-k8s.fast.whole" | int) $count) }}
@@ -72,7 +71,7 @@ config.{{ $copies }}: {{ get $config $copies }} exceeds the number of brokers, {
 {{- end }}
 {{- range $name, $text := .Values.env }}
 {{- if regexMatch "-(javaagent|agentlib|agentpath):|-Dcom[.]sun[.]management[.]jmxremote[.]port=" $text }}
-env.{{ $name }}: starts an agent in every JVM of the pod, so the probes would fail. Add the agent to the description with jvmOption
+env.{{ $name }}: starts an agent in every JVM of the pod, so the probes would fail.Add the agent to the description with jvmOption
 {{- else if regexMatch "-Xm[sx][0-9]|-XX:(Initial|Max|Min)(HeapSize|RAM)" $text }}
 env.{{ $name }}: sets the heap of every JVM of the pod, regardless of the memory limit. Use the chart value heap instead
 {{- else if regexMatch "-XX:[+]Use(Serial|Parallel|G1|Z|Shenandoah|Epsilon)GC" $text }}
@@ -98,7 +97,6 @@ env.{{ $name }}: chooses a garbage collector for every JVM of the pod. The probe
 {{- end }}
 {{- end }}
 {{- end }}
-{{- /* Other charts have values there, too: what is near to one of ours in an umbrella chart may be theirs. */}}
 {{- range $key, $value := .Values.global }}
 {{- range $name := list "imageRegistry" "imagePullSecrets" "storageClass" "defaultStorageClass" }}
 {{- $isNear := ternary (hasPrefix (trunc (sub (len $name) 3 | int) $name | lower) (lower $key)) (eq (lower $key) (lower $name)) $.Chart.IsRoot }}
@@ -133,7 +131,6 @@ zookeeper.image.tag: latest can change between two pods of one cluster. Use a ve
 zookeeper.image.repository: {{ .Values.zookeeper.image.repository }} contains a different program than these pods run. Use an image of the right program
 {{- end }}
 {{- with .Values.zookeeper }}
-{{- /* Selectors that do not mention Kafka may be meant for other pods. The notes warn of those. */}}
 {{- if and (toJson (.affinity).podAntiAffinity | regexMatch `"(cp-)?kafka"`) (include "kafka-k8s.fast.missesOwnPods" (list $ . "zookeeper")) }}
 zookeeper.affinity.podAntiAffinity: replaces the chart's own rule, but selects none of the zookeeper pods, so they could share a node. Remove it, and set zookeeper.podAntiAffinity to required or preferred. If you mean other pods, set zookeeper.podAntiAffinity to none
 {{- end }}
@@ -141,7 +138,7 @@ zookeeper.affinity.podAntiAffinity: replaces the chart's own rule, but selects n
 {{- $memory := include "kafka-k8s.fast.bytes" $limit | int64 }}
 {{- with .resources.requests.memory }}
 {{- if ne $memory (include "kafka-k8s.fast.bytes" . | int64) }}
-zookeeper.resources.requests.memory: {{ . }} differs from the limit, {{ $limit }}, but Kafka uses all the memory that it gets. Remove the request, or set it to the limit
+zookeeper.resources.requests.memory: {{ . }} differs from the limit, {{ $limit }}, but Kafka uses all the memory that it gets. {{ if gt (include "kafka-k8s.fast.bytes" . | int64) $memory }}Set zookeeper.resources.limits.memory to {{ . }}{{ else }}Remove the request, or set it to the limit{{ end }}
 {{- end }}
 {{- end }}
 {{- with .storage }}
@@ -164,7 +161,6 @@ zookeeper.resources.limits.cpu: {{ .resources.limits.cpu }} is less than the req
 {{- end }}
 {{- end }}
 {{- with .Values }}
-{{- /* Selectors that do not mention Kafka may be meant for other pods. The notes warn of those. */}}
 {{- if and (toJson (.affinity).podAntiAffinity | regexMatch `"(cp-)?kafka"`) (include "kafka-k8s.fast.missesOwnPods" (list $ . "broker")) }}
 affinity.podAntiAffinity: replaces the chart's own rule, but selects none of the broker pods, so they could share a node. Remove it, and set podAntiAffinity to required or preferred. If you mean other pods, set podAntiAffinity to none
 {{- end }}
@@ -172,7 +168,7 @@ affinity.podAntiAffinity: replaces the chart's own rule, but selects none of the
 {{- $memory := include "kafka-k8s.fast.bytes" $limit | int64 }}
 {{- with .resources.requests.memory }}
 {{- if ne $memory (include "kafka-k8s.fast.bytes" . | int64) }}
-resources.requests.memory: {{ . }} differs from the limit, {{ $limit }}, but Kafka uses all the memory that it gets. Remove the request, or set it to the limit
+resources.requests.memory: {{ . }} differs from the limit, {{ $limit }}, but Kafka uses all the memory that it gets. {{ if gt (include "kafka-k8s.fast.bytes" . | int64) $memory }}Set resources.limits.memory to {{ . }}{{ else }}Remove the request, or set it to the limit{{ end }}
 {{- end }}
 {{- end }}
 {{- with .storage }}
@@ -211,7 +207,7 @@ heap: {{ $typed }} is too little for a Java server. Use at least {{ $least }}Mi
 {{- end }}
 {{- $heap := include "kafka-k8s.fast.bytes" (default "0" .heap) | int64 }}
 {{- if gt (div $heap 1048576) (div $memory 2097152) }}
-heap: {{ $typed }} is more than half of the memory, {{ $limit }}, and leaves too little for the page cache. Use a smaller heap, or raise the memory limit
+heap: {{ $typed }} is more than half of the memory, {{ $limit }}, and leaves too little for the page cache. Set resources.limits.memory to at least {{ div $heap 524288 }}Mi, or use a smaller heap
 {{- end }}
 {{- end }}
 {{- end }}

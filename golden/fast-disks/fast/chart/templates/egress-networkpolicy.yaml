@@ -21,7 +21,7 @@ spec:
   {{- /* Endpoints of the API server */}}
   {{- if .Values.networkPolicy.egress.apiServer }}
   egress:
-  {{- toYaml .Values.networkPolicy.egress.apiServer | nindent 2 }}
+  {{- include "kafka-k8s.fast.yaml" .Values.networkPolicy.egress.apiServer | nindent 2 }}
   {{- end }}
   podSelector:
     matchExpressions:
@@ -71,11 +71,16 @@ spec:
     {{- /* DNS servers */}}
     {{- if .Values.networkPolicy.egress.dns }}
     to:
-    {{- toYaml .Values.networkPolicy.egress.dns | nindent 4 }}
+    {{- include "kafka-k8s.fast.yaml" .Values.networkPolicy.egress.dns | nindent 4 }}
     {{- end }}
   {{- /* Service mesh with sidecars */}}
   {{- if list "istio-sidecar" "linkerd" | has .Values.serviceMesh }}
   - ports:
+    {{- /* Service mesh */}}
+    {{- if eq .Values.serviceMesh "istio-sidecar" }}
+    - port: 15012
+      protocol: TCP
+    {{- end }}
     {{- /* Service mesh */}}
     {{- if eq .Values.serviceMesh "linkerd" }}
     - port: 4143
@@ -85,11 +90,6 @@ spec:
     - port: 8086
       protocol: TCP
     - port: 8090
-      protocol: TCP
-    {{- end }}
-    {{- /* Service mesh */}}
-    {{- if eq .Values.serviceMesh "istio-sidecar" }}
-    - port: 15012
       protocol: TCP
     {{- end }}
     to:
@@ -102,7 +102,7 @@ spec:
           kubernetes.io/metadata.name: linkerd
           {{- end }}
   {{- end }}
-  {{- with .Values.networkPolicy.egress.destinations }}{{ toYaml . | nindent 2 }}{{ end }}
+  {{- with .Values.networkPolicy.egress.destinations }}{{ include "kafka-k8s.fast.yaml" . | nindent 2 }}{{ end }}
   podSelector:
     matchLabels:
       app.kubernetes.io/instance: {{ include "kafka-k8s.fast.fullname" . | quote }}

@@ -1,5 +1,5 @@
 {{ include "kafka-k8s.fast.values" . -}}
 {{- range .Values.extraObjects }}
 ---
-{{ toYaml . }}
+{{ include "kafka-k8s.fast.yaml" . }}
 {{- end }}

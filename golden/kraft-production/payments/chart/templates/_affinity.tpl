@@ -1,6 +1,5 @@
-{{- /* Affinity of pods: each part of the value replaces that of the chart, or removes it if it is empty. Argument: the chart's as YAML, the value. */}}
 {{- define "kafka-k8s.payments.affinity" -}}
-{{- $affinity := (first . | fromYaml).affinity | default dict }}
+{{- $affinity := (first . | include "kafka-k8s.payments.validYaml" | fromYaml).affinity | default dict }}
 {{- range $part, $rules := last . }}
 {{- $affinity = omit $affinity $part }}
 {{- if $rules }}
@@ -9,21 +8,17 @@
 {{- end }}
 {{- with $affinity -}}
 affinity:
-  {{- toYaml . | nindent 2 }}
+  {{- include "kafka-k8s.payments.yaml" . | nindent 2 }}
 {{- end }}
 {{- end }}
 
-{{- /*
-Not empty if affinity.podAntiAffinity replaces the rule that separates some pods, and does not select these pods. Argument: the root, the
-section of values, the component of the pods.
-*/}}
 {{- define "kafka-k8s.payments.missesOwnPods" -}}
 {{- $section := index . 1 }}
 {{- $rules := ($section.affinity).podAntiAffinity }}
 {{- if and $rules (ne $section.podAntiAffinity "none") }}
 {{- $terms := $rules.requiredDuringSchedulingIgnoredDuringExecution | default list }}
 {{- range $rules.preferredDuringSchedulingIgnoredDuringExecution }}{{ $terms = append $terms .podAffinityTerm }}{{ end }}
-{{- range include "kafka-k8s.payments.rendered" (first .) | fromJson }}
+{{- range include "kafka-k8s.payments.rendered" (first .) | mustFromJson }}
 {{- $labels := .set.spec.template.metadata.labels }}
 {{- $misses := eq (get $labels "app.kubernetes.io/component") (last $) }}
 {{- range $terms }}

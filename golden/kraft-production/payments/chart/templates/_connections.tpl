@@ -1,7 +1,3 @@
-{{- /*
-The address of each pod as ORDINAL=ADDRESS, separated by spaces, so that other spellings of the same addresses are equal. Arguments: the
-addresses, the StatefulSet.
-*/}}
 {{- define "kafka-k8s.payments.ofEachPod" -}}
 {{- $set := last . }}
 {{- $all := list }}
@@ -17,14 +13,13 @@ addresses, the StatefulSet.
 {{- join " " $all }}
 {{- end }}
 
-{{- /* Listeners that stay, but show another certificate or accept other tokens, each in a line. Arguments: the StatefulSets before and after. */}}
 {{- define "kafka-k8s.payments.loginNotes" -}}
 {{- range $name, $running := first . }}
 {{- with get (last $) $name }}
-{{- $old := include "kafka-k8s.payments.listeners" $running | fromJson }}
-{{- $new := include "kafka-k8s.payments.listeners" . | fromJson }}
-{{- $was := include "kafka-k8s.payments.properties" $running.files | fromJson }}
-{{- $is := include "kafka-k8s.payments.properties" .files | fromJson }}
+{{- $old := include "kafka-k8s.payments.listeners" $running | mustFromJson }}
+{{- $new := include "kafka-k8s.payments.listeners" . | mustFromJson }}
+{{- $was := include "kafka-k8s.payments.properties" $running.files | mustFromJson }}
+{{- $is := include "kafka-k8s.payments.properties" .files | mustFromJson }}
 {{- range $listener, $port := $new.ports }}
 {{- if and (hasSuffix "SSL" $port) (eq $port (get $old.ports $listener)) }}
 {{- $secret := get $new.certificates $listener | default (get $new.certificates "cluster") }}
@@ -50,13 +45,8 @@ Warning: {{ $name }}, listener {{ $listener }}: {{ $effect }}.
 {{- end }}
 {{- end }}
 
-{{- /*
-How clients connect to the pods of a StatefulSet, as JSON: number and protocol of each port, the addresses outside, the ways to log in, the
-users of an installation that was taken over, the users of PLAIN by port, the Secrets with certificates, and whom ACLs restrict. Argument:
-the StatefulSet and the files of its pods.
-*/}}
 {{- define "kafka-k8s.payments.listeners" -}}
-{{- $settings := include "kafka-k8s.payments.properties" .files | fromJson }}
+{{- $settings := include "kafka-k8s.payments.properties" .files | mustFromJson }}
 {{- $protocols := dict }}
 {{- range get $settings "listener.security.protocol.map" | splitList "," }}
 {{- $_ := set $protocols (regexFind "^[^:]*" .) (regexFind "[^:]*$" .) }}
@@ -68,7 +58,6 @@ the StatefulSet and the files of its pods.
 {{- $listener := regexFind "^[^:]*" . }}
 {{- $name := lower $listener }}
 {{- $port := printf "%s %s" (regexFind "[^:]*$" .) (get $protocols $listener) }}
-{{- /* Also of a listener that brokers share with clients. */}}
 {{- $entry := get $settings (printf "listener.name.%s.plain.sasl.jaas.config" $name) }}
 {{- $users := ternary (list "the users of a JAAS entry") list (hasPrefix "${plainusers:" $entry) }}
 {{- range regexFindAll " user_[^ =]+=\"[$][{]plainusers:" $entry -1 }}{{ $users = regexFind "^[^=]*" . | trimPrefix " user_" | append $users }}{{ end }}
@@ -78,7 +67,6 @@ the StatefulSet and the files of its pods.
 {{- $_ := set $logins $name (get $settings (printf "listener.name.%s.sasl.enabled.mechanisms" $name) | splitList "," | compact) }}
 {{- end }}
 {{- end }}
-{{- /* That between brokers of a cluster that was taken over has another name. */}}
 {{- if gt (len $ports) 1 }}
 {{- $ports = omit $ports (get $settings "inter.broker.listener.name" | lower) }}
 {{- end }}
@@ -87,7 +75,6 @@ the StatefulSet and the files of its pods.
 {{- if not (contains "://$host:" .) }}
 {{- $address := regexReplaceAll "^[^:]*://" . "" }}
 {{- $each := regexFind "[(]echo [^|]*" $address | trimPrefix "(echo " | splitList " " | compact }}
-{{- /* The start script computes each placeholder of a template. */}}
 {{- $placeholders := regexFindAll `[$][(][(][$][{]POD_NAME##[*]-[}] [+] [0-9]+[)][)]` $address -1 }}
 {{- if and $placeholders (not $each) }}
 {{- range $ordinal := until (int $.set.spec.replicas) }}

@@ -1,24 +1,20 @@
-{{- /*
-What to write instead of the keys of other charts, each in a line. A key passes if it is empty, or says what this chart does anyway.
-Argument: the path so far, the keys below it, the rows of known-values.yaml, what the chart does by name.
-*/}}
 {{- define "kafka-k8s.payments.foreign" }}
 {{- $rows := index . 2 }}
+{{- $context := index . 3 }}
 {{- $state := last . }}
 {{- range $key, $value := index . 1 }}
 {{- $path := print (first $) $key }}
 {{- $text := toJson $value }}
 {{- if has $text (list "null" `""` "[]" "{}") }}
 {{- else if kindIs "map" $value }}
-{{- /* If a section is off, and this chart agrees, its other keys had no effect. */}}
 {{- $isOff := get $value "enabled" | toString | lower | eq "false" }}
-{{- if or (not $isOff) (include "kafka-k8s.payments.foreign" (list (print $path ".") (pick $value "enabled") $rows $state)) }}
-{{- include "kafka-k8s.payments.foreign" (list (print $path ".") $value $rows $state) }}
+{{- if or (not $isOff) (include "kafka-k8s.payments.foreign" (list (print $path ".") (pick $value "enabled") $rows $context $state)) }}
+{{- include "kafka-k8s.payments.foreign" (list (print $path ".") $value $rows $context $state) }}
 {{- end }}
 {{- else }}
 {{- $word := trimAll `"` $text | lower }}
 {{- $where := $path }}
-{{- $hint := "Remove it. The chart's README.md lists all values, and what only a Java description can change" }}
+{{- $hint := "Remove it. The chart's README.md lists all values, and what only a Java description can change. If an umbrella chart reads this key, list it in umbrellaKeys" }}
 {{- range $row := $rows }}
 {{- $found := regexFind (printf "^(%s)([.]|$)" $row.keys) $path | trimSuffix "." }}
 {{- $when := splitList "=" ($row.when | default "=") }}
@@ -32,8 +28,7 @@ Argument: the path so far, the keys below it, the rows of known-values.yaml, wha
 {{- break }}
 {{- else if $row.hint }}
 {{- $where = $found }}
-{{- /* Bitnami's chart protects large numbers from Helm with an underscore. */}}
-{{- $hint = replace "VALUE" (replace `"_` `"` $text) $row.hint }}
+{{- $hint = include "kafka-k8s.payments.hint" (list $row.hint $value $context) }}
 {{- break }}
 {{- end }}
 {{- end }}
@@ -45,7 +40,71 @@ Argument: the path so far, the keys below it, the rows of known-values.yaml, wha
 {{- end }}
 {{- end }}
 
-{{- /* Values that other charts have, too, but with another meaning. Each problem is in a line. Argument: the root. */}}
+{{- define "kafka-k8s.payments.hint" }}
+{{- $hint := first . }}
+{{- $value := index . 1 }}
+{{- if and (kindIs "string" $value) (regexMatch "^_[0-9_]+$" $value) }}{{ $value = replace "_" "" $value }}{{ end }}
+{{- $names := regexFind "[A-Za-z.]+ to VALUE" $hint | trimSuffix " to VALUE" | splitList "." | compact }}
+{{- with regexFind "[a-z.]+: VALUE" $hint }}{{ $names = trimSuffix ": VALUE" . | list "config" }}{{ end }}
+{{- $tree := $value }}
+{{- range reverse $names }}{{ $tree = dict . $tree }}{{ end }}
+{{- $text := toJson $value }}
+{{- with and $names (include "kafka-k8s.payments.check" (list $tree (last .).rules "" (last .))) }}
+{{- $text = regexFind "must be .*" . | trimPrefix "must be " | printf "(%s)" }}
+{{- end }}
+{{- replace "VALUE" $text $hint }}
+{{- end }}
+
+{{- define "kafka-k8s.payments.oldLayout" }}
+{{- $values := first . }}
+{{- $at := dict }}
+{{- range $path := list "controller" "broker" "cluster" "cluster.brokers" }}
+{{- $section := $values }}
+{{- range splitList "." $path }}{{ $section = ternary (get $section .) dict (kindIs "map" (get $section .)) }}{{ end }}
+{{- $_ := set $at $path $section }}
+{{- end }}
+{{- $idle := dict }}
+{{- $noPods := "had no pods in the other chart, because %s. Remove the section. This chart has the values of the pods that store records at the top level" }}
+{{- if not (int $at.broker.replicaCount) }}{{ $_ := printf $noPods "its replicaCount is 0 or missing" | set $idle "broker" }}{{ end }}
+{{- range $path := list "controller" "cluster.brokers" }}
+{{- with get $at $path }}
+{{- if and (eq (toString .replicaCount) "0") (ne (toString .enabled | lower) "true") }}{{ $_ := printf $noPods "its replicaCount is 0" | set $idle $path }}{{ end }}
+{{- end }}
+{{- end }}
+{{- $isCluster := eq (toString ($values.architecture | default (ternary "cluster" "" (empty $values.singleBroker)))) "cluster" }}
+{{- $_ := printf $noPods "of the value architecture" | set $idle (ternary "singleBroker" "cluster" $isCluster) }}
+{{- range $path := list "controller" "broker" }}
+{{- range $key := list "persistence" "heapOpts" "resourcesPreset" }}
+{{- if and (get (get $at $path) $key) (not (hasKey $idle $path)) }}
+{{- $_ := printf "had no effect next to %s.%s. Remove it" $path $key | set $idle $key }}
+{{- end }}
+{{- end }}
+{{- end }}
+{{- $records := ternary "controllers" "both" (hasKey $idle "broker") }}
+{{- if or (hasKey $idle "controller") (eq (toString $at.controller.controllerOnly | lower) "true") (and $at.cluster $isCluster (not (hasKey $idle "cluster.brokers"))) }}
+{{- $records = "brokers" }}
+{{- end }}
+{{- $_ := set (last .) "records" $records }}
+{{- $_ := set (last .) "idle" $idle }}
+{{- $_ := set (last .) "controllers" $at.controller.replicaCount }}
+{{- end }}
+
+{{- define "kafka-k8s.payments.otherMeanings" }}
+{{- $root := first . }}
+{{- $values := $root.Values }}
+{{- $old := index . 1 }}
+{{- $answers := index . 3 }}
+{{- $defaults := last . }}
+{{- with has $values.service.type (list "NodePort" "LoadBalancer") }}
+service.type: {{ $values.service.type }} publishes the listeners outside Kubernetes. Unlike in Bitnami's chart, clients need no login unless you turn on TLS, so anyone could read and delete records. The brokers also advertise only addresses inside Kubernetes. Remove it, and use a listener with access from outside
+{{- end }}
+{{- range $name, $text := $values.env }}
+{{- if and (hasPrefix "KAFKA_CFG_" $name) (not (hasKey $defaults.env $name)) }}
+env.{{ $name }}: has no effect, because only Bitnami's image reads such variables. Move the setting to config, as {{ trimPrefix "KAFKA_CFG_" $name | lower | replace "_" "." }}
+{{- end }}
+{{- end }}
+{{- end }}
+
 {{- define "kafka-k8s.payments.sameNames" }}
 {{- $tag := .Values.image.tag | default "" }}
 {{- if and (regexMatch "^[0-9.]+-debian-[0-9]+-r[0-9]+$" $tag) (ne $tag "4.3.1") (not .Values.image.digest) }}

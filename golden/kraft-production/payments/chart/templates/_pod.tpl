@@ -2,9 +2,9 @@
 automountServiceAccountToken: false
 enableServiceLinks: false
 {{- /* Pull secrets */}}
-{{- if include "kafka-k8s.payments.pullSecrets" . | fromJsonArray }}
+{{- if include "kafka-k8s.payments.pullSecrets" . | mustFromJson }}
 imagePullSecrets:
-{{- range include "kafka-k8s.payments.pullSecrets" . | fromJsonArray }}
+{{- range include "kafka-k8s.payments.pullSecrets" . | mustFromJson }}
 - name: {{ . | quote }}
 {{- end }}
 {{- end }}
@@ -37,6 +37,6 @@ securityContext:
 {{- /* Tolerations */}}
 {{- if .Values.tolerations }}
 tolerations:
-{{- toYaml .Values.tolerations | nindent 0 }}
+{{- include "kafka-k8s.payments.yaml" .Values.tolerations | nindent 0 }}
 {{- end }}
 {{- end }}

@@ -1,11 +1,9 @@
-{{- /* What is wrong with broker settings that are valid one by one, each problem in a line. Argument: the root, where they are, the settings of some brokers, all that hold for these. */}}
 {{- define "kafka-k8s.payments.settingProblems" -}}
 {{- $root := first . }}
 {{- $path := index . 1 }}
 {{- $own := index . 2 }}
 {{- $all := index . 3 }}
 {{- $number := "^[+-]?[0-9]+$" }}
-{{- /* Key, default, how they are compared, key, default, and the least number that is. */}}
 {{- range $pair := list
     (list "broker.heartbeat.interval.ms" "2000" "less than" "broker.session.timeout.ms" "9000")
     (list "connection.failed.authentication.delay.ms" "100" "less than" "connections.max.idle.ms" "600000" 0)
@@ -114,7 +112,6 @@
 {{- end }}
 {{- end }}
 
-{{- /* How long brokers keep records at all, in milliseconds. The smallest unit that is set counts. Argument: their settings. */}}
 {{- define "kafka-k8s.payments.retentionMillis" -}}
 {{- $millis := "604800000" }}
 {{- range $unit := list (list "log.retention.hours" 3600000) (list "log.retention.minutes" 60000) (list "log.retention.ms" 1) }}
@@ -125,7 +122,6 @@
 {{- $millis }}
 {{- end }}
 
-{{- /* Whether disks would keep more than Kafka keeps at all. Argument: both numbers; the first is -2 for the same, and -1 for everything. */}}
 {{- define "kafka-k8s.payments.keepsMore" -}}
 {{- if and (regexMatch "^[+-]?[0-9]+$" (first .)) (regexMatch "^[+]?[0-9]+$" (last .)) }}
 {{- $kept := include "kafka-k8s.payments.whole" (first .) | int64 }}
@@ -133,7 +129,6 @@
 {{- end }}
 {{- end }}
 
-{{- /* The least Java heap with which a broker starts, in mebibytes: 64 and the buffers of the log cleaner. Argument: its settings. */}}
 {{- define "kafka-k8s.payments.leastHeap" -}}
 {{- if eq (get . "log.cleaner.enable") "false" }}
 {{- 64 }}
@@ -144,7 +139,6 @@
 {{- end }}
 {{- end }}
 
-{{- /* Whether one partition can fill a disk, as a problem. Argument: the root, where the settings are, all of them, the size of the disk. */}}
 {{- define "kafka-k8s.payments.capacityProblems" -}}
 {{- $all := index . 2 }}
 {{- $key := ternary "log.local.retention.bytes" "log.retention.bytes" (and (eq (get $all "remote.log.storage.system.enable") "true") (regexMatch "^[+]?[0-9]+$" (get $all "log.local.retention.bytes"))) }}
@@ -154,7 +148,6 @@
 {{- end }}
 {{- end }}
 
-{{- /* Plugins that pods load without having their jars, each in a line. Argument: the pods, their settings. */}}
 {{- define "kafka-k8s.payments.pluginProblems" -}}
 {{- $pods := first . }}
 {{- $settings := last . }}
@@ -170,10 +163,9 @@ config.{{ $key }}: {{ $name }} is a plugin that {{ $pods }} also load. They do n
 {{- end }}
 {{- end }}
 
-{{- /* What Kafka's own manager of tiered storage needs beside the broker settings, as JSON: how it connects to the brokers, and replicas of its topic that they can hold. */}}
 {{- define "kafka-k8s.payments.tieredStorage" -}}
 {{- $root := . }}
-{{- $given := include "kafka-k8s.payments.config" . | fromJson }}
+{{- $given := include "kafka-k8s.payments.config" . | mustFromJson }}
 {{- $derived := dict }}
 {{- $manager := get $given "remote.log.metadata.manager.class.name" | default "org.apache.kafka.server.log.remote.metadata.storage.TopicBasedRemoteLogMetadataManager" | trim }}
 {{- if and (eq (get $given "remote.log.storage.system.enable") "true") (eq $manager "org.apache.kafka.server.log.remote.metadata.storage.TopicBasedRemoteLogMetadataManager") }}

@@ -21,7 +21,7 @@ spec:
   {{- /* Endpoints of the API server */}}
   {{- if .Values.networkPolicy.egress.apiServer }}
   egress:
-  {{- toYaml .Values.networkPolicy.egress.apiServer | nindent 2 }}
+  {{- include "kafka-k8s.payments.yaml" .Values.networkPolicy.egress.apiServer | nindent 2 }}
   {{- end }}
   podSelector:
     matchExpressions:
@@ -71,16 +71,11 @@ spec:
     {{- /* DNS servers */}}
     {{- if .Values.networkPolicy.egress.dns }}
     to:
-    {{- toYaml .Values.networkPolicy.egress.dns | nindent 4 }}
+    {{- include "kafka-k8s.payments.yaml" .Values.networkPolicy.egress.dns | nindent 4 }}
     {{- end }}
   {{- /* Service mesh with sidecars */}}
   {{- if list "istio-sidecar" "linkerd" | has .Values.serviceMesh }}
   - ports:
-    {{- /* Service mesh */}}
-    {{- if eq .Values.serviceMesh "istio-sidecar" }}
-    - port: 15012
-      protocol: TCP
-    {{- end }}
     {{- /* Service mesh */}}
     {{- if eq .Values.serviceMesh "linkerd" }}
     - port: 4143
@@ -92,17 +87,22 @@ spec:
     - port: 8090
       protocol: TCP
     {{- end }}
+    {{- /* Service mesh */}}
+    {{- if eq .Values.serviceMesh "istio-sidecar" }}
+    - port: 15012
+      protocol: TCP
+    {{- end }}
     to:
     - namespaceSelector:
         matchLabels:
           {{- /* Service mesh */}}
-          {{- if eq .Values.serviceMesh "linkerd" }}
-          kubernetes.io/metadata.name: linkerd
-          {{- else }}
+          {{- if eq .Values.serviceMesh "istio-sidecar" }}
           kubernetes.io/metadata.name: istio-system
+          {{- else }}
+          kubernetes.io/metadata.name: linkerd
           {{- end }}
   {{- end }}
-  {{- with .Values.networkPolicy.egress.destinations }}{{ toYaml . | nindent 2 }}{{ end }}
+  {{- with .Values.networkPolicy.egress.destinations }}{{ include "kafka-k8s.payments.yaml" . | nindent 2 }}{{ end }}
   podSelector:
     matchLabels:
       app.kubernetes.io/instance: {{ include "kafka-k8s.payments.fullname" . | quote }}

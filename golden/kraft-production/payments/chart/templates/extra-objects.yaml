@@ -1,5 +1,5 @@
 {{ include "kafka-k8s.payments.values" . -}}
 {{- range .Values.extraObjects }}
 ---
-{{ toYaml . }}
+{{ include "kafka-k8s.payments.yaml" . }}
 {{- end }}

@@ -1,4 +1,3 @@
-{{- /* The load balancers as JSON: the host name and annotations of each broker, the host name in the start script, and the first one. */}}
 {{- define "kafka-k8s.kafka.balancers" -}}
 {{- $access := .Values.externalAccess }}
 {{- $name := include "kafka-k8s.kafka.fullname" . }}
@@ -17,8 +16,10 @@
 {{- dict "hosts" $hosts "annotations" $annotations "inShell" $inShell "bootstrap" $bootstrap | toJson }}
 {{- end }}
 
-{{- /* What is wrong with the IP families, the egress rules, the service mesh and the load balancers, each problem in a line. Argument: the root. */}}
 {{- define "kafka-k8s.kafka.networkProblems" -}}
+{{- if regexMatch (include "kafka-k8s.kafka.fullname" . | printf "^%s-(.*-headless|(bootstrap|broker.*-[0-9]+)-[a-z0-9]+|kafka-exporter|kafbat-ui)$") .Values.service.name }}
+service.name: {{ .Values.service.name }} is reserved for another Service of this chart. Use a different name
+{{- end }}
 {{- if and (gt (len .Values.ipFamilies) 1) (not (hasSuffix "DualStack" .Values.ipFamilyPolicy)) }}
 ipFamilies: Kubernetes rejects two IP families for a single-stack Service. Set ipFamilyPolicy to PreferDualStack, or list one IP family
 {{- end }}
@@ -39,7 +40,7 @@ ipFamilies: Kubernetes rejects two IP families for a single-stack Service. Set i
 {{- if not .Values.networkPolicy.enabled }}
 networkPolicy.egress.enabled: needs NetworkPolicies, which are turned off. Set networkPolicy.enabled to true. Only if the namespace allows egress, you can turn off both values instead
 {{- else if not .Values.networkPolicy.egress.destinations }}
-{{- if eq (get (include "kafka-k8s.kafka.config" . | fromJson) "remote.log.storage.system.enable" | toString) "true" }}
+{{- if eq (get (include "kafka-k8s.kafka.config" . | mustFromJson) "remote.log.storage.system.enable" | toString) "true" }}
 networkPolicy.egress.destinations: is empty, so the brokers could not connect to their remote storage. Add that destination, e.g. {to: [{ipBlock: {cidr: 10.20.0.0/16}}], ports: [{port: 443}]}
 {{- end }}
 {{- end }}
@@ -53,7 +54,7 @@ networkPolicy.egress.destinations: is empty, so the brokers could not connect to
 {{- end }}
 {{- end }}
 {{- $proxies := dict "none" (list) "istio-ambient" (list 15001 15006 15008) "istio-sidecar" (list 15000 15001 15004 15006 15008 15020 15021 15053 15090) "linkerd" (list 4140 4143 4190 4191) }}
-{{- $ports := list 9092 }}
+{{- $ports := list (int .Values.listeners.client.port) }}
 {{- if .Values.externalAccess.enabled }}{{ $ports = int .Values.externalAccess.port | append $ports }}{{ end }}
 {{- range get $proxies .Values.serviceMesh }}
 {{- if has . $ports }}
@@ -63,7 +64,7 @@ serviceMesh: the proxy of {{ $.Values.serviceMesh }} needs port {{ . }}, which a
 {{- $access := .Values.externalAccess }}
 {{- if and $access.enabled (eq $access.type "LoadBalancer") }}
 {{- $ofSome := dict "bootstrapAnnotations" $access.bootstrapAnnotations }}
-{{- $all := include "kafka-k8s.kafka.balancers" . | fromJson }}
+{{- $all := include "kafka-k8s.kafka.balancers" . | mustFromJson }}
 {{- if has $all.bootstrap $all.hosts }}
 externalAccess.bootstrapHost: {{ $all.bootstrap }} is also the host name of a broker. Use a different name
 {{- end }}
@@ -90,13 +91,12 @@ externalAccess.{{ $path }}: {{ $key }} is already set in externalAccess.annotati
 externalAccess.labels: {{ $key }} is already set in commonLabels. Set it in only one place
 {{- end }}
 {{- end }}
-{{- if and (eq $access.externalTrafficPolicy "Cluster") .Values.networkPolicy.enabled (include "kafka-k8s.kafka.sourceRanges" $access.peers | fromJsonArray) }}
+{{- if and (eq $access.externalTrafficPolicy "Cluster") .Values.networkPolicy.enabled (include "kafka-k8s.kafka.sourceRanges" $access.peers | mustFromJson) }}
 externalAccess.externalTrafficPolicy: Cluster hides the addresses of clients, so the NetworkPolicy would block the IP ranges in externalAccess.peers. Use Local, or set networkPolicy.enabled to false
 {{- end }}
 {{- end }}
 {{- end }}
 
-{{- /* The peers of a listener, as JSON: the default includes the namespaces of applications. Arguments: the peers, the namespaces. */}}
 {{- define "kafka-k8s.kafka.withApplications" -}}
 {{- $peers := first . | default list }}
 {{- if eq (toJson $peers) `[{"podSelector":{}}]` }}
@@ -107,12 +107,11 @@ externalAccess.externalTrafficPolicy: Cluster hides the addresses of clients, so
 {{- toJson $peers }}
 {{- end }}
 
-{{- /* A line if no peer of a listener can select pods in a namespace. Arguments: the root, the listener, the namespace, who runs there. */}}
 {{- define "kafka-k8s.kafka.unreachable" -}}
 {{- $root := first . }}
 {{- $listener := index . 1 }}
 {{- $namespace := index . 2 }}
-{{- $peers := include "kafka-k8s.kafka.withApplications" (list (get $root.Values.listeners $listener).peers (list $namespace)) | fromJsonArray }}
+{{- $peers := include "kafka-k8s.kafka.withApplications" (list (get $root.Values.listeners $listener).peers (list $namespace)) | mustFromJson }}
 {{- $matches := or (not $peers) (not $root.Values.networkPolicy.enabled) }}
 {{- range $peers }}
 {{- $selected := ternary (dig "namespaceSelector" "matchLabels" "kubernetes.io/metadata.name" $namespace .) $root.Release.Namespace (hasKey . "namespaceSelector") }}
@@ -123,11 +122,9 @@ listeners.{{ $listener }}.peers: select no pod in the namespace {{ $namespace }}
 {{- end }}
 {{- end }}
 
-{{- /* Not empty if applications of a listener name their namespaces. Arguments: the root, the listener. */}}
 {{- define "kafka-k8s.kafka.hasOtherNamespaces" -}}
 {{- range (first .).Values.users }}{{ .namespace | default "" }}{{ end }}
 {{- end }}
 
-{{- /* Applications of the description that cannot reach their listener, each in a line. Argument: the root. */}}
 {{- define "kafka-k8s.kafka.applicationProblems" -}}
 {{- end }}

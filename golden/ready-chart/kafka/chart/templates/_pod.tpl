@@ -2,9 +2,9 @@
 automountServiceAccountToken: false
 enableServiceLinks: false
 {{- /* Pull secrets */}}
-{{- if include "kafka-k8s.kafka.pullSecrets" . | fromJsonArray }}
+{{- if include "kafka-k8s.kafka.pullSecrets" . | mustFromJson }}
 imagePullSecrets:
-{{- range include "kafka-k8s.kafka.pullSecrets" . | fromJsonArray }}
+{{- range include "kafka-k8s.kafka.pullSecrets" . | mustFromJson }}
 - name: {{ . | quote }}
 {{- end }}
 {{- end }}
@@ -20,23 +20,23 @@ priorityClassName: {{ .Values.priorityClassName | quote }}
 securityContext:
   {{- /* OpenShift */}}
   {{- if not .Values.openshift }}
-  fsGroup: 1000
+  fsGroup: {{ int .Values.podSecurityContext.fsGroup }}
   {{- end }}
   fsGroupChangePolicy: OnRootMismatch
   {{- /* OpenShift */}}
   {{- if not .Values.openshift }}
-  runAsGroup: 1000
+  runAsGroup: {{ int .Values.podSecurityContext.runAsGroup }}
   {{- end }}
   runAsNonRoot: true
   {{- /* OpenShift */}}
   {{- if not .Values.openshift }}
-  runAsUser: 1000
+  runAsUser: {{ int .Values.podSecurityContext.runAsUser }}
   {{- end }}
   seccompProfile:
     type: RuntimeDefault
 {{- /* Tolerations */}}
 {{- if .Values.tolerations }}
 tolerations:
-{{- toYaml .Values.tolerations | nindent 0 }}
+{{- include "kafka-k8s.kafka.yaml" .Values.tolerations | nindent 0 }}
 {{- end }}
 {{- end }}

@@ -1,11 +1,9 @@
-{{- /* What is wrong with broker settings that are valid one by one, each problem in a line. Argument: the root, where they are, the settings of some brokers, all that hold for these. */}}
 {{- define "kafka-k8s.kafka.settingProblems" -}}
 {{- $root := first . }}
 {{- $path := index . 1 }}
 {{- $own := index . 2 }}
 {{- $all := index . 3 }}
 {{- $number := "^[+-]?[0-9]+$" }}
-{{- /* Key, default, how they are compared, key, default, and the least number that is. */}}
 {{- range $pair := list
     (list "broker.heartbeat.interval.ms" "2000" "less than" "broker.session.timeout.ms" "9000")
     (list "connection.failed.authentication.delay.ms" "100" "less than" "connections.max.idle.ms" "600000" 0)
@@ -75,7 +73,6 @@
 {{ $path }}.log.retention.ms: deletes every record after less than a second. If you mean hours, set log.retention.hours to {{ get $own "log.retention.ms" }} instead
 {{- end }}
 {{- $authorizer := get $all "authorizer.class.name" | trim }}
-{{- /* With TLS, another check refuses these settings. */}}
 {{- if $root.Values.tls.enabled }}{{ $authorizer = "" }}{{ end }}
 {{- if and (hasKey $own "authorizer.class.name") (eq $authorizer "kafka.security.authorizer.AclAuthorizer") }}
 {{ $path }}.authorizer.class.name: does not work with this cluster's metadata mode (KRaft or ZooKeeper). Use org.apache.kafka.metadata.authorizer.StandardAuthorizer
@@ -93,7 +90,7 @@
 {{ $path }}.remote.log.storage.system.enable: does not work without remote.log.storage.manager.class.name, the class that stores segments. Set that class
 {{- end }}
 {{- $listener := get $all "remote.log.metadata.manager.listener.name" | trim | upper }}
-{{- $listeners := include "kafka-k8s.kafka.brokerListeners" $root | fromJsonArray }}
+{{- $listeners := include "kafka-k8s.kafka.brokerListeners" $root | mustFromJson }}
 {{- if and (hasKey $own "remote.log.metadata.manager.listener.name") (not (has $listener $listeners)) }}
 {{ $path }}.remote.log.metadata.manager.listener.name: {{ printf "%q" $listener }} is not a listener of the brokers, so they would not start. Remove the setting, or use one of {{ join ", " $listeners }}
 {{- end }}
@@ -118,7 +115,6 @@
 {{- end }}
 {{- end }}
 
-{{- /* How long brokers keep records at all, in milliseconds. The smallest unit that is set counts. Argument: their settings. */}}
 {{- define "kafka-k8s.kafka.retentionMillis" -}}
 {{- $millis := "604800000" }}
 {{- range $unit := list (list "log.retention.hours" 3600000) (list "log.retention.minutes" 60000) (list "log.retention.ms" 1) }}
@@ -129,7 +125,6 @@
 {{- $millis }}
 {{- end }}
 
-{{- /* Whether disks would keep more than Kafka keeps at all. Argument: both numbers; the first is -2 for the same, and -1 for everything. */}}
 {{- define "kafka-k8s.kafka.keepsMore" -}}
 {{- if and (regexMatch "^[+-]?[0-9]+$" (first .)) (regexMatch "^[+]?[0-9]+$" (last .)) }}
 {{- $kept := include "kafka-k8s.kafka.whole" (first .) | int64 }}
@@ -137,7 +132,6 @@
 {{- end }}
 {{- end }}
 
-{{- /* The least Java heap with which a broker starts, in mebibytes: 64 and the buffers of the log cleaner. Argument: its settings. */}}
 {{- define "kafka-k8s.kafka.leastHeap" -}}
 {{- if eq (get . "log.cleaner.enable") "false" }}
 {{- 64 }}
@@ -148,7 +142,6 @@
 {{- end }}
 {{- end }}
 
-{{- /* Whether one partition can fill a disk, as a problem. Argument: the root, where the settings are, all of them, the size of the disk. */}}
 {{- define "kafka-k8s.kafka.capacityProblems" -}}
 {{- $all := index . 2 }}
 {{- $key := ternary "log.local.retention.bytes" "log.retention.bytes" (and (eq (get $all "remote.log.storage.system.enable") "true") (regexMatch "^[+]?[0-9]+$" (get $all "log.local.retention.bytes"))) }}
@@ -158,7 +151,6 @@
 {{- end }}
 {{- end }}
 
-{{- /* Plugins that pods load without having their jars, each in a line. Argument: the pods, their settings. */}}
 {{- define "kafka-k8s.kafka.pluginProblems" -}}
 {{- $pods := first . }}
 {{- $settings := last . }}
@@ -174,15 +166,14 @@ config.{{ $key }}: {{ $name }} is a plugin that {{ $pods }} also load. They do n
 {{- end }}
 {{- end }}
 
-{{- /* What Kafka's own manager of tiered storage needs beside the broker settings, as JSON: how it connects to the brokers, and replicas of its topic that they can hold. */}}
 {{- define "kafka-k8s.kafka.tieredStorage" -}}
 {{- $root := . }}
-{{- $given := include "kafka-k8s.kafka.config" . | fromJson }}
+{{- $given := include "kafka-k8s.kafka.config" . | mustFromJson }}
 {{- $derived := dict }}
 {{- $manager := get $given "remote.log.metadata.manager.class.name" | default "org.apache.kafka.server.log.remote.metadata.storage.TopicBasedRemoteLogMetadataManager" | trim }}
 {{- if and (eq (get $given "remote.log.storage.system.enable") "true") (eq $manager "org.apache.kafka.server.log.remote.metadata.storage.TopicBasedRemoteLogMetadataManager") }}
 {{- $prefix := get $given "remote.log.metadata.manager.impl.prefix" | default "rlmm.config." }}
-{{- $listener := include "kafka-k8s.kafka.brokerListeners" . | fromJsonArray | first }}
+{{- $listener := include "kafka-k8s.kafka.brokerListeners" . | mustFromJson | first }}
 {{- $derived = dict "remote.log.metadata.manager.listener.name" $listener }}
 {{- $secured := get $given "remote.log.metadata.manager.listener.name" | default $listener | upper | ne $listener }}
 {{- range $key, $_ := $given }}

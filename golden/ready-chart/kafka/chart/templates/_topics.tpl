@@ -1,4 +1,3 @@
-{{- /* Settings as texts, as JSON: Helm itself would write the number 1000000 as 1e+06. */}}
 {{- define "kafka-k8s.kafka.texts" -}}
 {{- $texts := dict }}
 {{- range $key, $value := . }}
@@ -10,7 +9,6 @@
 {{- toJson $texts }}
 {{- end }}
 
-{{- /* A file of properties for each topic, by its name, as JSON. */}}
 {{- define "kafka-k8s.kafka.topics" -}}
 {{- $root := . }}
 {{- $files := dict }}
@@ -23,7 +21,7 @@
 {{- with .replicationFactor }}
 {{- $text = printf "%sreplication.factor=%d\n" $text (int64 .) }}
 {{- end }}
-{{- $config := include "kafka-k8s.kafka.texts" .config | fromJson }}
+{{- $config := include "kafka-k8s.kafka.texts" .config | mustFromJson }}
 {{- if .diskShare }}
 {{- $most := include "kafka-k8s.kafka.most" (list $root .) | int64 }}
 {{- $segment := get $config "segment.bytes" | default (div $most 4 | max 1048576 | min 1073741824) | int64 }}
@@ -39,7 +37,6 @@
 {{- toJson $files }}
 {{- end }}
 
-{{- /* Bytes that a partition may take if its topic has a share of each disk. Argument: the root, the topic. */}}
 {{- define "kafka-k8s.kafka.most" -}}
 {{- $root := first . }}
 {{- $disk := include "kafka-k8s.kafka.bytes" $root.Values.storage.size | int64 }}
@@ -52,7 +49,6 @@
 {{- end }}
 {{- end }}
 
-{{- /* Where a Job finds the brokers: all of them, since it waits for as many. */}}
 {{- define "kafka-k8s.kafka.brokerServers" -}}
 {{- $root := . }}
 {{- $servers := list }}
@@ -66,7 +62,6 @@
 {{- join "," $servers }}
 {{- end }}
 
-{{- /* The ids of brokers. Argument: the root, "all" or "leaving": the last ones, which are to have no replica. */}}
 {{- define "kafka-k8s.kafka.brokerIds" -}}
 {{- $root := first . }}
 {{- $ids := list }}
@@ -77,14 +72,12 @@
 {{- join "," $ids }}
 {{- end }}
 
-{{- /* The name of a Job, whose template is immutable. Each revision has its own, so that a failed one runs again. Argument: the root, and "topics", "replicas" or "certs". */}}
 {{- define "kafka-k8s.kafka.job" -}}
 {{- with first . }}
-{{- include "kafka-k8s.kafka.fullname" . }}-{{ last $ }}-{{ printf "%s %s %d 43588edab71f" (toJson .Values) .Chart.Version .Release.Revision | sha256sum | trunc 8 }}
+{{- include "kafka-k8s.kafka.fullname" . }}-{{ last $ }}-{{ printf "%s %s %d ffbbebc4f5cf" (toJson .Values) .Chart.Version .Release.Revision | sha256sum | trunc 8 }}
 {{- end }}
 {{- end }}
 
-{{- /* The levels to which the Job raises Kafka's features. Argument: the root. */}}
 {{- define "kafka-k8s.kafka.featureLevels" -}}
 {{- $levels := dict
   "3.9" "metadata.version=21"
@@ -97,7 +90,6 @@
 {{- regexFind "^[0-9]+[.][0-9]+" (.Values.finalizedVersion | default "") | get $levels }}
 {{- end }}
 
-{{- /* What is wrong with topics that are valid one by one, each problem in a line. Argument: the root. */}}
 {{- define "kafka-k8s.kafka.topicProblems" -}}
 {{- $root := . }}
 {{- $count := int $root.Values.replicaCount }}
@@ -107,11 +99,10 @@
 {{- $there := list }}
 {{- $shares := 0 }}
 {{- $standard := include "kafka-k8s.kafka.replicationFactor" (list $root "default.replication.factor") | include "kafka-k8s.kafka.whole" | int64 }}
-{{- $brokers := include "kafka-k8s.kafka.config" $root | fromJson }}
+{{- $brokers := include "kafka-k8s.kafka.config" $root | mustFromJson }}
 {{- $standardMinimum := include "kafka-k8s.kafka.minInsyncReplicas" (list $root "min.insync.replicas" "default.replication.factor") | include "kafka-k8s.kafka.whole" | int64 }}
 {{- range $topic := $root.Values.topics }}
 {{- $path := print "topics[" .name "]" }}
-{{- /* Kafka's metrics have "_" for ".". */}}
 {{- $same := replace "." "_" .name }}
 {{- with get $known $same }}
 {{ $path }}: collides with the topic {{ . }}. Kafka rejects names that are equal or differ only in "." and "_". Remove one of the two topics
@@ -130,7 +121,7 @@
 {{- end }}
 {{- if not .deleted }}
 {{- $there = append $there .name }}
-{{- $config := include "kafka-k8s.kafka.texts" .config | fromJson }}
+{{- $config := include "kafka-k8s.kafka.texts" .config | mustFromJson }}
 {{- $settings := len $config }}
 {{- $policy := ternary (get $brokers "log.cleanup.policy") "delete" (hasKey $brokers "log.cleanup.policy") }}
 {{- if hasKey $config "cleanup.policy" }}

@@ -21,7 +21,7 @@ spec:
   {{- /* Endpoints of the API server */}}
   {{- if .Values.networkPolicy.egress.apiServer }}
   egress:
-  {{- toYaml .Values.networkPolicy.egress.apiServer | nindent 2 }}
+  {{- include "kafka-k8s.kafka.yaml" .Values.networkPolicy.egress.apiServer | nindent 2 }}
   {{- end }}
   podSelector:
     matchExpressions:
@@ -30,6 +30,9 @@ spec:
       values:
       - certs
       - topics
+      {{- if .Values.rack.enabled }}
+      - broker
+      {{- end }}
     matchLabels:
       app.kubernetes.io/instance: {{ include "kafka-k8s.kafka.fullname" . | quote }}
       app.kubernetes.io/name: kafka
@@ -71,16 +74,11 @@ spec:
     {{- /* DNS servers */}}
     {{- if .Values.networkPolicy.egress.dns }}
     to:
-    {{- toYaml .Values.networkPolicy.egress.dns | nindent 4 }}
+    {{- include "kafka-k8s.kafka.yaml" .Values.networkPolicy.egress.dns | nindent 4 }}
     {{- end }}
   {{- /* Service mesh with sidecars */}}
   {{- if list "istio-sidecar" "linkerd" | has .Values.serviceMesh }}
   - ports:
-    {{- /* Service mesh */}}
-    {{- if eq .Values.serviceMesh "istio-sidecar" }}
-    - port: 15012
-      protocol: TCP
-    {{- end }}
     {{- /* Service mesh */}}
     {{- if eq .Values.serviceMesh "linkerd" }}
     - port: 4143
@@ -90,6 +88,11 @@ spec:
     - port: 8086
       protocol: TCP
     - port: 8090
+      protocol: TCP
+    {{- end }}
+    {{- /* Service mesh */}}
+    {{- if eq .Values.serviceMesh "istio-sidecar" }}
+    - port: 15012
       protocol: TCP
     {{- end }}
     to:
@@ -102,7 +105,7 @@ spec:
           kubernetes.io/metadata.name: linkerd
           {{- end }}
   {{- end }}
-  {{- with .Values.networkPolicy.egress.destinations }}{{ toYaml . | nindent 2 }}{{ end }}
+  {{- with .Values.networkPolicy.egress.destinations }}{{ include "kafka-k8s.kafka.yaml" . | nindent 2 }}{{ end }}
   podSelector:
     matchLabels:
       app.kubernetes.io/instance: {{ include "kafka-k8s.kafka.fullname" . | quote }}

@@ -1,9 +1,7 @@
-{{- /* The user's own logging configuration, as a YAML block can hold it; else nothing. Argument: the root. */}}
 {{- define "kafka-k8s.shop.logConfiguration" -}}
 {{- with .Values.logConfiguration | default "" | trimPrefix "\ufeff" | replace "\r\n" "\n" | trimAll " \t\r\n" }}{{ print . "\n" }}{{ end }}
 {{- end }}
 
-{{- /* Problems of that configuration, each in a line. Argument: the root, a pattern that finds secrets. */}}
 {{- define "kafka-k8s.shop.logProblems" }}
 {{- $values := (first .).Values }}
 {{- with include "kafka-k8s.shop.logConfiguration" (first .) }}
@@ -13,7 +11,6 @@ logConfiguration: replaces the chart's file, so logLevel has no effect. Set logL
 {{- if ne $values.logFormat "TEXT" }}
 logConfiguration: replaces the chart's file, so logFormat has no effect. Set logFormat to TEXT, and set the layout in your file
 {{- end }}
-{{- /* A pattern reads an invalid byte as U+FFFD. */}}
 {{- if and (regexMatch `\x{fffd}` .) (not (contains "\ufffd" .)) }}
 logConfiguration: is not valid UTF-8 text. The file may use another encoding, such as UTF-16 or Latin-1. Save it as UTF-8
 {{- else if regexMatch `[\x00-\x08\x0b-\x1f\x7f-\x9f\x{2028}\x{2029}\x{feff}\x{fffe}\x{ffff}]` . }}
@@ -22,10 +19,10 @@ logConfiguration: contains a control character. Remove it, or write it as an esc
 logConfiguration: is larger than 100000 bytes, and must share a ConfigMap with other files. Shorten it
 {{- else if regexReplaceAll `(?im)(^|[ \t])#.*$|(^|[ \t{,.])(conversion)?pattern[ \t]*[:=].*$|^[ \t]*log4j[.]logger[.].*$` . "" | regexMatch (last $) }}
 logConfiguration: seems to contain a secret, and anyone who can read the release would see it. Store it in a Kubernetes Secret, add the Secret to envFromSecrets, and refer to the variable
-{{- else if not (fromYaml . | keys | join "\n" | regexMatch "(?im)^configuration$") }}
+{{- else if or (fromYaml .).Error (not (fromYaml (include "kafka-k8s.shop.validYaml" .) | keys | join "\n" | regexMatch "(?im)^configuration$")) }}
 logConfiguration: is not valid YAML with the top-level key Configuration. Kafka 4.3 logs with Log4j 2, so write the file in Log4j's YAML format
 {{- else }}
-{{- range $key, $part := fromYaml . }}
+{{- range $key, $part := fromYaml (include "kafka-k8s.shop.validYaml" .) }}
 {{- if eq (lower $key) "configuration" }}{{ include "kafka-k8s.shop.silentLog" $part }}{{ end }}
 {{- end }}
 {{- $pattern := `(?i)\bfile(?:Name|Pattern)["']?[ \t]*:\s*["']?([^"'\s,]+)` }}
@@ -39,7 +36,6 @@ logConfiguration: writes the file {{ $file }}, which is not on a writable volume
 {{- end }}
 {{- end }}
 
-{{- /* Mistakes after which Log4j logs nothing, or only errors, each in a line. Argument: what is below the key Configuration. */}}
 {{- define "kafka-k8s.shop.silentLog" }}
 {{- $keys := ternary . dict (kindIs "map" .) | keys | join "\n" }}
 {{- if not (regexMatch "(?im)^loggers$" $keys) }}
@@ -59,7 +55,6 @@ logConfiguration: has the level "{{ . }}", which Log4j does not know. Use one of
 {{- end }}
 {{- end }}
 
-{{- /* The values of a key at any depth, each in a line, without lookups of Log4j and flags of YAML. Arguments: the key, the tree. */}}
 {{- define "kafka-k8s.shop.logTexts" }}
 {{- $wanted := first . }}
 {{- if or (kindIs "map" (last .)) (kindIs "slice" (last .)) }}
@@ -73,7 +68,6 @@ logConfiguration: has the level "{{ . }}", which Log4j does not know. Use one of
 {{- end }}
 {{- end }}
 
-{{- /* Autoscalers in extraObjects that harm the pods of a StatefulSet, each in a line. Argument: the root. */}}
 {{- define "kafka-k8s.shop.scalerProblems" }}
 {{- $statefulSets := include "kafka-k8s.shop.statefulSets" . | splitList "\n" }}
 {{- $objects := list }}

@@ -1,7 +1,3 @@
-{{- /*
-Replaces other spellings of values by the plain one: "false" would count as true, and Helm writes 8589934592 as 8.589934592e+09.
-Argument: values by name, their types by name. The type of a choice is its words, and that of a list the types of its items' fields.
-*/}}
 {{- define "kafka-k8s.shop.spell" }}
 {{- $values := first . }}
 {{- range $name, $type := last . }}

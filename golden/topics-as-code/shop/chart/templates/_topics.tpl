@@ -1,4 +1,3 @@
-{{- /* Settings as texts, as JSON: Helm itself would write the number 1000000 as 1e+06. */}}
 {{- define "kafka-k8s.shop.texts" -}}
 {{- $texts := dict }}
 {{- range $key, $value := . }}
@@ -10,7 +9,6 @@
 {{- toJson $texts }}
 {{- end }}
 
-{{- /* A file of properties for each topic, by its name, as JSON. */}}
 {{- define "kafka-k8s.shop.topics" -}}
 {{- $root := . }}
 {{- $files := dict }}
@@ -23,7 +21,7 @@
 {{- with .replicationFactor }}
 {{- $text = printf "%sreplication.factor=%d\n" $text (int64 .) }}
 {{- end }}
-{{- $config := include "kafka-k8s.shop.texts" .config | fromJson }}
+{{- $config := include "kafka-k8s.shop.texts" .config | mustFromJson }}
 {{- if .diskShare }}
 {{- $most := include "kafka-k8s.shop.most" (list $root .) | int64 }}
 {{- $segment := get $config "segment.bytes" | default (div $most 4 | max 1048576 | min 1073741824) | int64 }}
@@ -39,7 +37,6 @@
 {{- toJson $files }}
 {{- end }}
 
-{{- /* Bytes that a partition may take if its topic has a share of each disk. Argument: the root, the topic. */}}
 {{- define "kafka-k8s.shop.most" -}}
 {{- $root := first . }}
 {{- $disk := include "kafka-k8s.shop.bytes" $root.Values.storage.size | int64 }}
@@ -52,7 +49,6 @@
 {{- end }}
 {{- end }}
 
-{{- /* Where a Job finds the brokers: all of them, since it waits for as many. */}}
 {{- define "kafka-k8s.shop.brokerServers" -}}
 {{- $servers := list }}
 {{- $domain := printf "%s.svc.%s:9191" .Release.Namespace .Values.clusterDomain }}
@@ -64,14 +60,12 @@
 {{- join "," $servers }}
 {{- end }}
 
-{{- /* The name of a Job, whose template is immutable. Each revision has its own, so that a failed one runs again. Argument: the root, and "topics", "replicas" or "certs". */}}
 {{- define "kafka-k8s.shop.job" -}}
 {{- with first . }}
-{{- include "kafka-k8s.shop.fullname" . }}-{{ last $ }}-{{ printf "%s %s %d 540b148424bb" (toJson .Values) .Chart.Version .Release.Revision | sha256sum | trunc 8 }}
+{{- include "kafka-k8s.shop.fullname" . }}-{{ last $ }}-{{ printf "%s %s %d 774ef72e5805" (toJson .Values) .Chart.Version .Release.Revision | sha256sum | trunc 8 }}
 {{- end }}
 {{- end }}
 
-{{- /* The levels to which the Job raises Kafka's features. Argument: the root. */}}
 {{- define "kafka-k8s.shop.featureLevels" -}}
 {{- $levels := dict
   "3.9" "metadata.version=21"
@@ -84,7 +78,6 @@
 {{- regexFind "^[0-9]+[.][0-9]+" (.Values.finalizedVersion | default "") | get $levels }}
 {{- end }}
 
-{{- /* What is wrong with topics that are valid one by one, each problem in a line. Argument: the root. */}}
 {{- define "kafka-k8s.shop.topicProblems" -}}
 {{- $root := . }}
 {{- $count := 3 }}
@@ -93,11 +86,10 @@
 {{- $there := list }}
 {{- $shares := 0 }}
 {{- $standard := include "kafka-k8s.shop.replicationFactor" (list $root "default.replication.factor") | include "kafka-k8s.shop.whole" | int64 }}
-{{- $brokers := include "kafka-k8s.shop.config" $root | fromJson }}
+{{- $brokers := include "kafka-k8s.shop.config" $root | mustFromJson }}
 {{- $standardMinimum := include "kafka-k8s.shop.minInsyncReplicas" (list $root "min.insync.replicas" "default.replication.factor") | include "kafka-k8s.shop.whole" | int64 }}
 {{- range $topic := $root.Values.topics }}
 {{- $path := print "topics[" .name "]" }}
-{{- /* Kafka's metrics have "_" for ".". */}}
 {{- $same := replace "." "_" .name }}
 {{- with get $known $same }}
 {{ $path }}: collides with the topic {{ . }}. Kafka rejects names that are equal or differ only in "." and "_". Remove one of the two topics
@@ -116,7 +108,7 @@
 {{- end }}
 {{- if not .deleted }}
 {{- $there = append $there .name }}
-{{- $config := include "kafka-k8s.shop.texts" .config | fromJson }}
+{{- $config := include "kafka-k8s.shop.texts" .config | mustFromJson }}
 {{- $settings := len $config }}
 {{- $policy := ternary (get $brokers "log.cleanup.policy") "delete" (hasKey $brokers "log.cleanup.policy") }}
 {{- if hasKey $config "cleanup.policy" }}

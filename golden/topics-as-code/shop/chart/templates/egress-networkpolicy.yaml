@@ -21,7 +21,7 @@ spec:
   {{- /* Endpoints of the API server */}}
   {{- if .Values.networkPolicy.egress.apiServer }}
   egress:
-  {{- toYaml .Values.networkPolicy.egress.apiServer | nindent 2 }}
+  {{- include "kafka-k8s.shop.yaml" .Values.networkPolicy.egress.apiServer | nindent 2 }}
   {{- end }}
   podSelector:
     matchExpressions:
@@ -71,7 +71,7 @@ spec:
     {{- /* DNS servers */}}
     {{- if .Values.networkPolicy.egress.dns }}
     to:
-    {{- toYaml .Values.networkPolicy.egress.dns | nindent 4 }}
+    {{- include "kafka-k8s.shop.yaml" .Values.networkPolicy.egress.dns | nindent 4 }}
     {{- end }}
   {{- /* Service mesh with sidecars */}}
   {{- if list "istio-sidecar" "linkerd" | has .Values.serviceMesh }}
@@ -102,7 +102,7 @@ spec:
           kubernetes.io/metadata.name: linkerd
           {{- end }}
   {{- end }}
-  {{- with .Values.networkPolicy.egress.destinations }}{{ toYaml . | nindent 2 }}{{ end }}
+  {{- with .Values.networkPolicy.egress.destinations }}{{ include "kafka-k8s.shop.yaml" . | nindent 2 }}{{ end }}
   podSelector:
     matchLabels:
       app.kubernetes.io/instance: {{ include "kafka-k8s.shop.fullname" . | quote }}

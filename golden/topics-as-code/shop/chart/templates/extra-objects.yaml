@@ -1,5 +1,5 @@
 {{ include "kafka-k8s.shop.values" . -}}
 {{- range .Values.extraObjects }}
 ---
-{{ toYaml . }}
+{{ include "kafka-k8s.shop.yaml" . }}
 {{- end }}

@@ -115,6 +115,7 @@ done
 {{ end -}}
 
 {{- define "kafka-k8s.external.broker.facts.properties" -}}
+bootstrap-service={{ include "kafka-k8s.external.bootstrap" . }}
 cluster-id={{ include "kafka-k8s.external.clusterId" . }}
 format=3
 node-ids=0
@@ -139,10 +140,10 @@ answers() {
 
 hosts() { i=0; while [ $i -lt "$2" ]; do echo "$1-$i$3"; i=$((i + 1)); done; }
 peers() { hosts {{ include "kafka-k8s.external.fullname" . }}-broker {{ int .Values.replicaCount }} .{{ include "kafka-k8s.external.fullname" . }}-broker-headless.{{ .Release.Namespace }}.svc.{{ .Values.clusterDomain }}; }
-# others NUMBER: whether so many of the other servers answer.
+# others NUMBER [HOSTS]: whether so many of the other servers answer.
 others() {
   missing=$1
-  for other in $(peers); do
+  for other in ${2:-$(peers)}; do
     [ "$other" = "$host" ] || ! answers "$other" || missing=$((missing - 1))
     [ $missing -gt 0 ] || return 0
   done
@@ -373,11 +374,11 @@ transaction.state.log.min.isr={{ include "kafka-k8s.external.minInsyncReplicas" 
 share.coordinator.state.topic.replication.factor={{ include "kafka-k8s.external.replicationFactor" (list . "share.coordinator.state.topic.replication.factor") }}
 share.coordinator.state.topic.min.isr={{ include "kafka-k8s.external.minInsyncReplicas" (list . "share.coordinator.state.topic.min.isr" "share.coordinator.state.topic.replication.factor") }}
 {{- /* Broker settings */}}
-{{- if include "kafka-k8s.external.settings" . | fromJson }}
+{{- if include "kafka-k8s.external.settings" . | mustFromJson }}
 
 # Settings of the description
 {{- end }}
-{{- range $name, $value := include "kafka-k8s.external.settings" . | fromJson }}
+{{- range $name, $value := include "kafka-k8s.external.settings" . | mustFromJson }}
 {{ $name }}={{ $value }}
 {{- end }}
 {{ end -}}

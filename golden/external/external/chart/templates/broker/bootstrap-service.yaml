@@ -2,7 +2,7 @@
 apiVersion: v1
 kind: Service
 metadata:
-  name: {{ include "kafka-k8s.external.fullname" . }}-bootstrap
+  name: {{ include "kafka-k8s.external.bootstrap" . | quote }}
   namespace: {{ .Release.Namespace | quote }}
   {{- /* Annotations of all objects, annotations of the bootstrap service */}}
   {{- if or .Values.commonAnnotations .Values.service.annotations }}

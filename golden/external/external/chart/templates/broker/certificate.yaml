@@ -16,17 +16,17 @@ spec:
   dnsNames:
   - {{ printf "*.%s-controller-headless.%s.svc.%s" (include "kafka-k8s.external.fullname" .) .Release.Namespace .Values.clusterDomain | quote }}
   - {{ printf "*.%s-broker-headless.%s.svc.%s" (include "kafka-k8s.external.fullname" .) .Release.Namespace .Values.clusterDomain | quote }}
-  - {{ include "kafka-k8s.external.fullname" . }}-bootstrap
-  - {{ include "kafka-k8s.external.fullname" . }}-bootstrap.{{ .Release.Namespace }}
-  - {{ include "kafka-k8s.external.fullname" . }}-bootstrap.{{ .Release.Namespace }}.svc
-  - {{ include "kafka-k8s.external.fullname" . }}-bootstrap.{{ .Release.Namespace }}.svc.{{ .Values.clusterDomain }}
+  - {{ include "kafka-k8s.external.bootstrap" . | quote }}
+  - {{ include "kafka-k8s.external.bootstrap" . }}.{{ .Release.Namespace }}
+  - {{ include "kafka-k8s.external.bootstrap" . }}.{{ .Release.Namespace }}.svc
+  - {{ include "kafka-k8s.external.bootstrap" . }}.{{ .Release.Namespace }}.svc.{{ .Values.clusterDomain }}
   - localhost
-  {{- range include "kafka-k8s.external.hosts.cluster" (list . false) | fromJsonArray }}
+  {{- range include "kafka-k8s.external.hosts.cluster" (list . false) | mustFromJson }}
   - {{ . | quote }}
   {{- end }}
   duration: "8760h0m0s"
   {{- /* IP addresses for clients outside */}}
-  {{- if include "kafka-k8s.external.hosts.cluster" (list . true) | fromJsonArray }}
+  {{- if include "kafka-k8s.external.hosts.cluster" (list . true) | mustFromJson }}
   ipAddresses:
   - {{ .Values.listeners.office.host | quote }}
   {{- end }}

@@ -19,14 +19,14 @@ spec:
     {{- /* Service mesh */}}
     {{- if ne .Values.serviceMesh "istio-ambient" }}
     ports:
+    {{- if eq .Values.serviceMesh "linkerd" }}
+    - port: 4191
+      protocol: TCP
+    {{- end }}
     {{- if eq .Values.serviceMesh "istio-sidecar" }}
     - port: 15020
       protocol: TCP
     - port: 15090
-      protocol: TCP
-    {{- end }}
-    {{- if eq .Values.serviceMesh "linkerd" }}
-    - port: 4191
       protocol: TCP
     {{- end }}
     {{- else }}
@@ -60,7 +60,7 @@ spec:
     {{- /* Peers of the listener client */}}
     {{- if .Values.listeners.client.peers }}
     from:
-    {{- toYaml .Values.listeners.client.peers | nindent 4 }}
+    {{- include "kafka-k8s.external.yaml" .Values.listeners.client.peers | nindent 4 }}
     {{- end }}
   - ports:
     - protocol: TCP
@@ -72,7 +72,7 @@ spec:
     {{- /* Peers of the listener office */}}
     {{- if .Values.listeners.office.peers }}
     from:
-    {{- toYaml .Values.listeners.office.peers | nindent 4 }}
+    {{- include "kafka-k8s.external.yaml" .Values.listeners.office.peers | nindent 4 }}
     {{- end }}
   - ports:
     - protocol: TCP
@@ -84,7 +84,7 @@ spec:
     {{- /* Peers of the listener public */}}
     {{- if .Values.listeners.public.peers }}
     from:
-    {{- toYaml .Values.listeners.public.peers | nindent 4 }}
+    {{- include "kafka-k8s.external.yaml" .Values.listeners.public.peers | nindent 4 }}
     {{- end }}
   - ports:
     - protocol: TCP
@@ -96,7 +96,7 @@ spec:
     {{- /* Peers of the listener partners */}}
     {{- if .Values.listeners.partners.peers }}
     from:
-    {{- toYaml .Values.listeners.partners.peers | nindent 4 }}
+    {{- include "kafka-k8s.external.yaml" .Values.listeners.partners.peers | nindent 4 }}
     {{- end }}
   {{- end }}
   podSelector:

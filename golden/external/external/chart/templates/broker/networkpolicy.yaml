@@ -32,7 +32,7 @@ spec:
         matchLabels:
           app.kubernetes.io/instance: {{ include "kafka-k8s.external.fullname" . | quote }}
           app.kubernetes.io/name: kafka
-    {{- toYaml .Values.listeners.client.peers | nindent 4 }}
+    {{- include "kafka-k8s.external.yaml" .Values.listeners.client.peers | nindent 4 }}
     {{- end }}
   - ports:
     - port: office
@@ -44,7 +44,7 @@ spec:
         matchLabels:
           app.kubernetes.io/instance: {{ include "kafka-k8s.external.fullname" . | quote }}
           app.kubernetes.io/name: kafka
-    {{- toYaml .Values.listeners.office.peers | nindent 4 }}
+    {{- include "kafka-k8s.external.yaml" .Values.listeners.office.peers | nindent 4 }}
     {{- end }}
   - ports:
     - port: public
@@ -56,7 +56,7 @@ spec:
         matchLabels:
           app.kubernetes.io/instance: {{ include "kafka-k8s.external.fullname" . | quote }}
           app.kubernetes.io/name: kafka
-    {{- toYaml .Values.listeners.public.peers | nindent 4 }}
+    {{- include "kafka-k8s.external.yaml" .Values.listeners.public.peers | nindent 4 }}
     {{- end }}
   - ports:
     - port: partners
@@ -68,7 +68,7 @@ spec:
         matchLabels:
           app.kubernetes.io/instance: {{ include "kafka-k8s.external.fullname" . | quote }}
           app.kubernetes.io/name: kafka
-    {{- toYaml .Values.listeners.partners.peers | nindent 4 }}
+    {{- include "kafka-k8s.external.yaml" .Values.listeners.partners.peers | nindent 4 }}
     {{- end }}
   podSelector:
     matchLabels:

@@ -8,7 +8,7 @@ metadata:
   namespace: {{ $.Release.Namespace | quote }}
   annotations:
     external-dns.alpha.kubernetes.io/hostname: {{ printf "%s-broker-%d.%s" (include "kafka-k8s.external.fullname" $) $i $.Values.listeners.public.domain | quote }}
-    {{- if not (hasKey (include "kafka-k8s.external.entries" (list 4 $.Values.commonAnnotations $.Values.listeners.public.annotations) | fromYaml) "external-dns.kubernetes.io/hostname") }}
+    {{- if not (hasKey (include "kafka-k8s.external.entries" (list 4 $.Values.commonAnnotations $.Values.listeners.public.annotations) | include "kafka-k8s.external.validYaml" | fromYaml) "external-dns.kubernetes.io/hostname") }}
     external-dns.kubernetes.io/hostname: {{ printf "%s-broker-%d.%s" (include "kafka-k8s.external.fullname" $) $i $.Values.listeners.public.domain | quote }}
     {{- end }}
     {{- include "kafka-k8s.external.entries" (list 4 $.Values.commonAnnotations $.Values.listeners.public.annotations) }}
@@ -28,9 +28,9 @@ spec:
   ipFamilyPolicy: {{ $.Values.ipFamilyPolicy | quote }}
   {{- end }}
   {{- /* Addresses that may connect */}}
-  {{- if include "kafka-k8s.external.sourceRanges" $.Values.listeners.public.peers | fromJsonArray }}
+  {{- if include "kafka-k8s.external.sourceRanges" $.Values.listeners.public.peers | mustFromJson }}
   loadBalancerSourceRanges:
-  {{- range include "kafka-k8s.external.sourceRanges" $.Values.listeners.public.peers | fromJsonArray }}
+  {{- range include "kafka-k8s.external.sourceRanges" $.Values.listeners.public.peers | mustFromJson }}
   - {{ . | quote }}
   {{- end }}
   {{- end }}

@@ -128,9 +128,9 @@ spec:
           readOnly: true
       enableServiceLinks: false
       {{- /* Pull secrets */}}
-      {{- if include "kafka-k8s.external.pullSecrets" . | fromJsonArray }}
+      {{- if include "kafka-k8s.external.pullSecrets" . | mustFromJson }}
       imagePullSecrets:
-      {{- range include "kafka-k8s.external.pullSecrets" . | fromJsonArray }}
+      {{- range include "kafka-k8s.external.pullSecrets" . | mustFromJson }}
       - name: {{ . | quote }}
       {{- end }}
       {{- end }}
@@ -165,7 +165,7 @@ spec:
       {{- /* Tolerations */}}
       {{- if .Values.controller.tolerations }}
       tolerations:
-      {{- toYaml .Values.controller.tolerations | nindent 6 }}
+      {{- include "kafka-k8s.external.yaml" .Values.controller.tolerations | nindent 6 }}
       {{- end }}
       topologySpreadConstraints:
       - labelSelector:

@@ -14,5 +14,5 @@ metadata:
   labels:
     {{- include "kafka-k8s.external.topics.labels" . | nindent 4 }}
 data:
-  {{- include "kafka-k8s.external.entries" (list 2 (include "kafka-k8s.external.topics" . | fromJson)) }}
+  {{- include "kafka-k8s.external.entries" (list 2 (include "kafka-k8s.external.topics" . | mustFromJson)) }}
 {{- end }}

@@ -54,6 +54,7 @@ app.kubernetes.io/name: kafka
 {{- end }}
 
 {{- define "kafka-k8s.fast.broker.facts.properties" -}}
+bootstrap-service={{ include "kafka-k8s.fast.bootstrap" . }}
 format=3
 node-ids=0
 offers=9091 PLAINTEXT;9092 PLAINTEXT;User:;the listener CLIENT
@@ -77,10 +78,10 @@ answers() {
 
 hosts() { i=0; while [ $i -lt "$2" ]; do echo "$1-$i$3"; i=$((i + 1)); done; }
 peers() { hosts {{ include "kafka-k8s.fast.fullname" . }}-broker {{ int .Values.replicaCount }} .{{ include "kafka-k8s.fast.fullname" . }}-broker-headless.{{ .Release.Namespace }}.svc.{{ .Values.clusterDomain }}; }
-# others NUMBER: whether so many of the other servers answer.
+# others NUMBER [HOSTS]: whether so many of the other servers answer.
 others() {
   missing=$1
-  for other in $(peers); do
+  for other in ${2:-$(peers)}; do
     [ "$other" = "$host" ] || ! answers "$other" || missing=$((missing - 1))
     [ $missing -gt 0 ] || return 0
   done
@@ -326,7 +327,7 @@ ready
 
 # Coordination
 zookeeper.connect={{ include "kafka-k8s.fast.fullname" . }}-zookeeper-0.{{ include "kafka-k8s.fast.fullname" . }}-zookeeper-headless.{{ .Release.Namespace }}.svc.{{ .Values.clusterDomain }}:2181,{{ include "kafka-k8s.fast.fullname" . }}-zookeeper-1.{{ include "kafka-k8s.fast.fullname" . }}-zookeeper-headless.{{ .Release.Namespace }}.svc.{{ .Values.clusterDomain }}:2181,{{ include "kafka-k8s.fast.fullname" . }}-zookeeper-2.{{ include "kafka-k8s.fast.fullname" . }}-zookeeper-headless.{{ .Release.Namespace }}.svc.{{ .Values.clusterDomain }}:2181
-zookeeper.connection.timeout.ms={{ get (include "kafka-k8s.fast.config" . | fromJson) "zookeeper.connection.timeout.ms" | default "60000" }}
+zookeeper.connection.timeout.ms={{ get (include "kafka-k8s.fast.config" . | mustFromJson) "zookeeper.connection.timeout.ms" | default "60000" }}
 
 # Listeners
 listeners=REPLICATION://:9091,CLIENT://:9092
@@ -343,11 +344,11 @@ offsets.topic.replication.factor={{ include "kafka-k8s.fast.replicationFactor" (
 transaction.state.log.replication.factor={{ include "kafka-k8s.fast.replicationFactor" (list . "transaction.state.log.replication.factor") }}
 transaction.state.log.min.isr={{ include "kafka-k8s.fast.minInsyncReplicas" (list . "transaction.state.log.min.isr" "transaction.state.log.replication.factor") }}
 {{- /* Broker settings */}}
-{{- if include "kafka-k8s.fast.settings" . | fromJson }}
+{{- if include "kafka-k8s.fast.settings" . | mustFromJson }}
 
 # Settings of the description
 {{- end }}
-{{- range $name, $value := include "kafka-k8s.fast.settings" . | fromJson }}
+{{- range $name, $value := include "kafka-k8s.fast.settings" . | mustFromJson }}
 {{ $name }}={{ $value }}
 {{- end }}
 {{ end -}}

@@ -12,9 +12,9 @@ metadata:
   labels:
     {{- include "kafka-k8s.fast.broker.labels" . | nindent 4 }}
 binaryData:
-  node.jar: {{ .Files.Get "files/node.jar.base64" | required "files/node.jar.base64 is missing. Copy the whole folder of the chart, and let no .helmignore leave this file out" }}
+  node.jar: {{ (get .Subcharts "kafka-k8s-programs").Files.Get "files/node.jar.base64" | required "charts/kafka-k8s-programs/files/node.jar.base64 is missing. Copy the whole folder of the chart, and let no .helmignore leave this file out" }}
   {{- if .Values.metrics.enabled }}
-  sidecar.jar: {{ .Files.Get "files/sidecar.jar.base64" | required "files/sidecar.jar.base64 is missing. Copy the whole folder of the chart, and let no .helmignore leave this file out" }}
+  sidecar.jar: {{ (get .Subcharts "kafka-k8s-programs").Files.Get "files/sidecar.jar.base64" | required "charts/kafka-k8s-programs/files/sidecar.jar.base64 is missing. Copy the whole folder of the chart, and let no .helmignore leave this file out" }}
   {{- end }}
 data:
   facts.properties: |

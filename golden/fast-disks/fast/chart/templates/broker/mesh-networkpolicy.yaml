@@ -60,7 +60,7 @@ spec:
     {{- /* Peers of the listener client */}}
     {{- if .Values.listeners.client.peers }}
     from:
-    {{- toYaml .Values.listeners.client.peers | nindent 4 }}
+    {{- include "kafka-k8s.fast.yaml" .Values.listeners.client.peers | nindent 4 }}
     {{- end }}
   {{- end }}
   podSelector:

@@ -37,7 +37,7 @@ spec:
         matchLabels:
           app.kubernetes.io/instance: {{ include "kafka-k8s.fast.fullname" . | quote }}
           app.kubernetes.io/name: kafka
-    {{- toYaml .Values.listeners.client.peers | nindent 4 }}
+    {{- include "kafka-k8s.fast.yaml" .Values.listeners.client.peers | nindent 4 }}
     {{- end }}
   {{- if .Values.metrics.enabled }}
   - ports:

@@ -47,7 +47,7 @@ spec:
       ./kafka-topics.sh --bootstrap-server "$BOOTSTRAP" --delete --topic "$topic"
     env:
     - name: BOOTSTRAP
-      value: {{ include "kafka-k8s.fast.fullname" . }}-bootstrap.{{ .Release.Namespace }}.svc:9092
+      value: {{ include "kafka-k8s.fast.bootstrap" . }}.{{ .Release.Namespace }}.svc:9092
     - name: KAFKA_HEAP_OPTS
       value: "-Xmx128m"
     - name: LOG_DIR

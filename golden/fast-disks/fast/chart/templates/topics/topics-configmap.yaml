@@ -14,5 +14,5 @@ metadata:
   labels:
     {{- include "kafka-k8s.fast.topics.labels" . | nindent 4 }}
 data:
-  {{- include "kafka-k8s.fast.entries" (list 2 (include "kafka-k8s.fast.topics" . | fromJson)) }}
+  {{- include "kafka-k8s.fast.entries" (list 2 (include "kafka-k8s.fast.topics" . | mustFromJson)) }}
 {{- end }}

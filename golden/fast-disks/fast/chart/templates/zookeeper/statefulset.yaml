@@ -136,9 +136,9 @@ spec:
           readOnly: true
       enableServiceLinks: false
       {{- /* Pull secrets */}}
-      {{- if include "kafka-k8s.fast.pullSecrets" . | fromJsonArray }}
+      {{- if include "kafka-k8s.fast.pullSecrets" . | mustFromJson }}
       imagePullSecrets:
-      {{- range include "kafka-k8s.fast.pullSecrets" . | fromJsonArray }}
+      {{- range include "kafka-k8s.fast.pullSecrets" . | mustFromJson }}
       - name: {{ . | quote }}
       {{- end }}
       {{- end }}
@@ -173,7 +173,7 @@ spec:
       {{- /* Tolerations */}}
       {{- if .Values.zookeeper.tolerations }}
       tolerations:
-      {{- toYaml .Values.zookeeper.tolerations | nindent 6 }}
+      {{- include "kafka-k8s.fast.yaml" .Values.zookeeper.tolerations | nindent 6 }}
       {{- end }}
       topologySpreadConstraints:
       - labelSelector:

@@ -12,7 +12,7 @@ metadata:
   labels:
     {{- include "kafka-k8s.payments.broker.labels" . | nindent 4 }}
 binaryData:
-  node.jar: {{ .Files.Get "files/node.jar.base64" | required "files/node.jar.base64 is missing. Copy the whole folder of the chart, and let no .helmignore leave this file out" }}
+  node.jar: {{ (get .Subcharts "kafka-k8s-programs").Files.Get "files/node.jar.base64" | required "charts/kafka-k8s-programs/files/node.jar.base64 is missing. Copy the whole folder of the chart, and let no .helmignore leave this file out" }}
 data:
   facts.properties: |
     {{- include "kafka-k8s.payments.broker.facts.properties" . | nindent 4 }}

@@ -64,10 +64,10 @@ answers() {
 
 hosts() { i=0; while [ $i -lt "$2" ]; do echo "$1-$i$3"; i=$((i + 1)); done; }
 peers() { hosts {{ include "kafka-k8s.payments.fullname" . }}-controller 3 .{{ include "kafka-k8s.payments.fullname" . }}-controller-headless.{{ .Release.Namespace }}.svc.{{ .Values.clusterDomain }}; }
-# others NUMBER: whether so many of the other servers answer.
+# others NUMBER [HOSTS]: whether so many of the other servers answer.
 others() {
   missing=$1
-  for other in $(peers); do
+  for other in ${2:-$(peers)}; do
     [ "$other" = "$host" ] || ! answers "$other" || missing=$((missing - 1))
     [ $missing -gt 0 ] || return 0
   done
@@ -334,11 +334,11 @@ transaction.state.log.min.isr={{ include "kafka-k8s.payments.minInsyncReplicas" 
 share.coordinator.state.topic.replication.factor={{ include "kafka-k8s.payments.replicationFactor" (list . "share.coordinator.state.topic.replication.factor") }}
 share.coordinator.state.topic.min.isr={{ include "kafka-k8s.payments.minInsyncReplicas" (list . "share.coordinator.state.topic.min.isr" "share.coordinator.state.topic.replication.factor") }}
 {{- /* Broker settings */}}
-{{- if include "kafka-k8s.payments.controller.settings" . | fromJson }}
+{{- if include "kafka-k8s.payments.controller.settings" . | mustFromJson }}
 
 # Settings of the description
 {{- end }}
-{{- range $name, $value := include "kafka-k8s.payments.controller.settings" . | fromJson }}
+{{- range $name, $value := include "kafka-k8s.payments.controller.settings" . | mustFromJson }}
 {{ $name }}={{ $value }}
 {{- end }}
 {{ end -}}

@@ -19,14 +19,14 @@ spec:
     {{- /* Service mesh */}}
     {{- if ne .Values.serviceMesh "istio-ambient" }}
     ports:
+    {{- if eq .Values.serviceMesh "linkerd" }}
+    - port: 4191
+      protocol: TCP
+    {{- end }}
     {{- if eq .Values.serviceMesh "istio-sidecar" }}
     - port: 15020
       protocol: TCP
     - port: 15090
-      protocol: TCP
-    {{- end }}
-    {{- if eq .Values.serviceMesh "linkerd" }}
-    - port: 4191
       protocol: TCP
     {{- end }}
     {{- else }}

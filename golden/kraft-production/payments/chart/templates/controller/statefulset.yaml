@@ -133,9 +133,9 @@ spec:
           readOnly: true
       enableServiceLinks: false
       {{- /* Pull secrets */}}
-      {{- if include "kafka-k8s.payments.pullSecrets" . | fromJsonArray }}
+      {{- if include "kafka-k8s.payments.pullSecrets" . | mustFromJson }}
       imagePullSecrets:
-      {{- range include "kafka-k8s.payments.pullSecrets" . | fromJsonArray }}
+      {{- range include "kafka-k8s.payments.pullSecrets" . | mustFromJson }}
       - name: {{ . | quote }}
       {{- end }}
       {{- end }}
@@ -206,7 +206,7 @@ spec:
       {{- /* Tolerations */}}
       {{- if .Values.controller.tolerations }}
       tolerations:
-      {{- toYaml .Values.controller.tolerations | nindent 6 }}
+      {{- include "kafka-k8s.payments.yaml" .Values.controller.tolerations | nindent 6 }}
       {{- end }}
       topologySpreadConstraints:
       - labelSelector:

@@ -14,5 +14,5 @@ metadata:
   labels:
     {{- include "kafka-k8s.payments.topics.labels" . | nindent 4 }}
 data:
-  {{- include "kafka-k8s.payments.entries" (list 2 (include "kafka-k8s.payments.topics" . | fromJson)) }}
+  {{- include "kafka-k8s.payments.entries" (list 2 (include "kafka-k8s.payments.topics" . | mustFromJson)) }}
 {{- end }}

@@ -14,7 +14,7 @@ metadata:
   labels:
     {{- include "kafka-k8s.payments.topics.labels" . | nindent 4 }}
 binaryData:
-  provisioner.jar: {{ .Files.Get "files/provisioner.jar.base64" | required "files/provisioner.jar.base64 is missing. Copy the whole folder of the chart, and let no .helmignore leave this file out" }}
+  provisioner.jar: {{ (get .Subcharts "kafka-k8s-programs").Files.Get "files/provisioner.jar.base64" | required "charts/kafka-k8s-programs/files/provisioner.jar.base64 is missing. Copy the whole folder of the chart, and let no .helmignore leave this file out" }}
 data:
   {{- /* Finalized version */}}
   {{- if .Values.finalizedVersion }}

@@ -2,7 +2,7 @@
 apiVersion: v1
 kind: Service
 metadata:
-  name: {{ include "kafka-k8s.kafka.fullname" . }}-bootstrap
+  name: {{ include "kafka-k8s.kafka.bootstrap" . | quote }}
   namespace: {{ .Release.Namespace | quote }}
   {{- /* Annotations of all objects, annotations of the bootstrap service */}}
   {{- if or .Values.commonAnnotations .Values.service.annotations }}
@@ -29,7 +29,7 @@ spec:
     {{- if list "istio-sidecar" "linkerd" | has .Values.serviceMesh }}
     appProtocol: tcp
     {{- end }}
-    port: 9092
+    port: {{ int .Values.listeners.client.port }}
     protocol: TCP
     targetPort: client
   selector:

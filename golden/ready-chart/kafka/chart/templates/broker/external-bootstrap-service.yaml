@@ -7,9 +7,9 @@ metadata:
   name: {{ include "kafka-k8s.kafka.fullname" . }}-bootstrap-external
   namespace: {{ .Release.Namespace | quote }}
   annotations:
-    external-dns.alpha.kubernetes.io/hostname: {{ (include "kafka-k8s.kafka.balancers" . | fromJson).bootstrap | quote }}
-    {{- if not (hasKey (include "kafka-k8s.kafka.entries" (list 4 .Values.commonAnnotations .Values.externalAccess.annotations .Values.externalAccess.bootstrapAnnotations) | fromYaml) "external-dns.kubernetes.io/hostname") }}
-    external-dns.kubernetes.io/hostname: {{ (include "kafka-k8s.kafka.balancers" . | fromJson).bootstrap | quote }}
+    external-dns.alpha.kubernetes.io/hostname: {{ (include "kafka-k8s.kafka.balancers" . | mustFromJson).bootstrap | quote }}
+    {{- if not (hasKey (include "kafka-k8s.kafka.entries" (list 4 .Values.commonAnnotations .Values.externalAccess.annotations .Values.externalAccess.bootstrapAnnotations) | include "kafka-k8s.kafka.validYaml" | fromYaml) "external-dns.kubernetes.io/hostname") }}
+    external-dns.kubernetes.io/hostname: {{ (include "kafka-k8s.kafka.balancers" . | mustFromJson).bootstrap | quote }}
     {{- end }}
     {{- include "kafka-k8s.kafka.entries" (list 4 .Values.commonAnnotations .Values.externalAccess.annotations .Values.externalAccess.bootstrapAnnotations) }}
   labels:
@@ -37,9 +37,9 @@ spec:
   loadBalancerClass: {{ .Values.externalAccess.loadBalancerClass | quote }}
   {{- end }}
   {{- /* Addresses that may connect */}}
-  {{- if include "kafka-k8s.kafka.sourceRanges" .Values.externalAccess.peers | fromJsonArray }}
+  {{- if include "kafka-k8s.kafka.sourceRanges" .Values.externalAccess.peers | mustFromJson }}
   loadBalancerSourceRanges:
-  {{- range include "kafka-k8s.kafka.sourceRanges" .Values.externalAccess.peers | fromJsonArray }}
+  {{- range include "kafka-k8s.kafka.sourceRanges" .Values.externalAccess.peers | mustFromJson }}
   - {{ . | quote }}
   {{- end }}
   {{- end }}

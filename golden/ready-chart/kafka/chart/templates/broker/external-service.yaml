@@ -9,11 +9,11 @@ metadata:
   name: {{ include "kafka-k8s.kafka.fullname" $ }}-broker-{{ $i }}-external
   namespace: {{ $.Release.Namespace | quote }}
   annotations:
-    external-dns.alpha.kubernetes.io/hostname: {{ index ((include "kafka-k8s.kafka.balancers" $ | fromJson).hosts) $i | quote }}
-    {{- if not (hasKey (include "kafka-k8s.kafka.entries" (list 4 (index ((include "kafka-k8s.kafka.balancers" $ | fromJson).annotations) $i) $.Values.commonAnnotations $.Values.externalAccess.annotations) | fromYaml) "external-dns.kubernetes.io/hostname") }}
-    external-dns.kubernetes.io/hostname: {{ index ((include "kafka-k8s.kafka.balancers" $ | fromJson).hosts) $i | quote }}
+    external-dns.alpha.kubernetes.io/hostname: {{ index ((include "kafka-k8s.kafka.balancers" $ | mustFromJson).hosts) $i | quote }}
+    {{- if not (hasKey (include "kafka-k8s.kafka.entries" (list 4 (index ((include "kafka-k8s.kafka.balancers" $ | mustFromJson).annotations) $i) $.Values.commonAnnotations $.Values.externalAccess.annotations) | include "kafka-k8s.kafka.validYaml" | fromYaml) "external-dns.kubernetes.io/hostname") }}
+    external-dns.kubernetes.io/hostname: {{ index ((include "kafka-k8s.kafka.balancers" $ | mustFromJson).hosts) $i | quote }}
     {{- end }}
-    {{- include "kafka-k8s.kafka.entries" (list 4 (index ((include "kafka-k8s.kafka.balancers" $ | fromJson).annotations) $i) $.Values.commonAnnotations $.Values.externalAccess.annotations) }}
+    {{- include "kafka-k8s.kafka.entries" (list 4 (index ((include "kafka-k8s.kafka.balancers" $ | mustFromJson).annotations) $i) $.Values.commonAnnotations $.Values.externalAccess.annotations) }}
   labels:
     {{- include "kafka-k8s.kafka.broker.labels" $ | nindent 4 }}
     {{- include "kafka-k8s.kafka.entries" (list 4 $.Values.externalAccess.labels) }}
@@ -39,9 +39,9 @@ spec:
   loadBalancerClass: {{ $.Values.externalAccess.loadBalancerClass | quote }}
   {{- end }}
   {{- /* Addresses that may connect */}}
-  {{- if include "kafka-k8s.kafka.sourceRanges" $.Values.externalAccess.peers | fromJsonArray }}
+  {{- if include "kafka-k8s.kafka.sourceRanges" $.Values.externalAccess.peers | mustFromJson }}
   loadBalancerSourceRanges:
-  {{- range include "kafka-k8s.kafka.sourceRanges" $.Values.externalAccess.peers | fromJsonArray }}
+  {{- range include "kafka-k8s.kafka.sourceRanges" $.Values.externalAccess.peers | mustFromJson }}
   - {{ . | quote }}
   {{- end }}
   {{- end }}

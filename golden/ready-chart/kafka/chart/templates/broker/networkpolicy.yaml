@@ -56,7 +56,7 @@ spec:
         matchLabels:
           app.kubernetes.io/instance: {{ include "kafka-k8s.kafka.fullname" . | quote }}
           app.kubernetes.io/name: kafka
-    {{- with include "kafka-k8s.kafka.withApplications" (list .Values.listeners.client.peers (include "kafka-k8s.kafka.userNamespaces" . | fromJson | values)) | fromJsonArray }}{{ toYaml . | nindent 4 }}{{ end }}
+    {{- with include "kafka-k8s.kafka.withApplications" (list .Values.listeners.client.peers (include "kafka-k8s.kafka.clientNamespaces" . | mustFromJson)) | mustFromJson }}{{ include "kafka-k8s.kafka.yaml" . | nindent 4 }}{{ end }}
     {{- end }}
   {{- if .Values.externalAccess.enabled }}
   - ports:
@@ -69,7 +69,7 @@ spec:
         matchLabels:
           app.kubernetes.io/instance: {{ include "kafka-k8s.kafka.fullname" . | quote }}
           app.kubernetes.io/name: kafka
-    {{- toYaml .Values.externalAccess.peers | nindent 4 }}
+    {{- include "kafka-k8s.kafka.yaml" .Values.externalAccess.peers | nindent 4 }}
     {{- end }}
   {{- end }}
   {{- if .Values.metrics.enabled }}
@@ -77,6 +77,7 @@ spec:
     - port: metrics
       protocol: TCP
   {{- end }}
+  {{- with (include "kafka-k8s.kafka.extras" (list . .Values) | mustFromJson).ingress }}{{ include "kafka-k8s.kafka.yaml" . | nindent 2 }}{{ end }}
   podSelector:
     matchLabels:
       {{- include "kafka-k8s.kafka.broker.selectorLabels" . | nindent 6 }}

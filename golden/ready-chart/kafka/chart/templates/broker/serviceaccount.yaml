@@ -1,8 +1,10 @@
 {{ include "kafka-k8s.kafka.values" . -}}
+{{- /* ServiceAccount */}}
+{{- if .Values.serviceAccount.create }}
 apiVersion: v1
 kind: ServiceAccount
 metadata:
-  name: {{ include "kafka-k8s.kafka.fullname" . }}-broker
+  name: {{ include "kafka-k8s.kafka.serviceAccount" . | quote }}
   namespace: {{ .Release.Namespace | quote }}
   {{- /* Annotations of the ServiceAccount, annotations of all objects */}}
   {{- if or .Values.serviceAccount.annotations .Values.commonAnnotations }}
@@ -12,3 +14,4 @@ metadata:
   labels:
     {{- include "kafka-k8s.kafka.broker.labels" . | nindent 4 }}
 automountServiceAccountToken: false
+{{- end }}

@@ -44,9 +44,9 @@ spec:
         {{- if eq .Values.serviceMesh "linkerd" }}
         config.alpha.linkerd.io/proxy-enable-native-sidecar: "true"
         {{- if .Values.externalAccess.enabled }}
-        config.linkerd.io/opaque-ports: {{ printf "9091,9093,9191,9193,9092,%d" (int .Values.externalAccess.port) | quote }}
+        config.linkerd.io/opaque-ports: {{ printf "9091,9093,9191,9193,%d,%d" (int .Values.listeners.client.port) (int .Values.externalAccess.port) | quote }}
         {{- else }}
-        config.linkerd.io/opaque-ports: "9091,9093,9191,9193,9092"
+        config.linkerd.io/opaque-ports: {{ printf "9091,9093,9191,9193,%d" (int .Values.listeners.client.port) | quote }}
         {{- end }}
         {{- end }}
         kubectl.kubernetes.io/default-container: kafka
@@ -83,6 +83,7 @@ spec:
             fieldRef:
               fieldPath: status.hostIP
         {{- end }}
+        {{- with (include "kafka-k8s.kafka.plainUsers" . | mustFromJson).env }}{{ include "kafka-k8s.kafka.yaml" . | nindent 8 }}{{ end }}
         {{- range $name, $value := .Values.env }}
         - name: {{ $name | quote }}
           value: {{ $value | quote }}
@@ -114,7 +115,7 @@ spec:
           protocol: TCP
         {{- end }}
         - name: client
-          containerPort: 9092
+          containerPort: {{ int .Values.listeners.client.port }}
           protocol: TCP
         {{- if .Values.externalAccess.enabled }}
         - name: external
@@ -151,9 +152,17 @@ spec:
             {{- if .Values.resources.limits.cpu }}
             cpu: {{ .Values.resources.limits.cpu | quote }}
             {{- end }}
+            {{- /* Limit of ephemeral storage */}}
+            {{- if index .Values.resources.limits "ephemeral-storage" }}
+            ephemeral-storage: {{ index .Values.resources.limits "ephemeral-storage" | quote }}
+            {{- end }}
             memory: {{ .Values.resources.limits.memory | quote }}
           requests:
             cpu: {{ .Values.resources.requests.cpu | quote }}
+            {{- /* Requested ephemeral storage */}}
+            {{- if index .Values.resources.requests "ephemeral-storage" }}
+            ephemeral-storage: {{ index .Values.resources.requests "ephemeral-storage" | quote }}
+            {{- end }}
             memory: {{ .Values.resources.limits.memory | quote }}
         securityContext:
           allowPrivilegeEscalation: false
@@ -198,14 +207,59 @@ spec:
           mountPath: /etc/kafka-k8s-jmx-rules
           readOnly: true
         {{- end }}
+        {{- with (include "kafka-k8s.kafka.extras" (list . .Values) | mustFromJson).mounts }}{{ include "kafka-k8s.kafka.yaml" . | nindent 8 }}{{ end }}
         - name: image-volumes
           mountPath: /etc/kafka/secrets
           readOnly: true
         - name: image-volumes
           mountPath: /mnt/shared/config
           readOnly: true
-      {{- if .Values.metrics.enabled }}
+      {{- with (include "kafka-k8s.kafka.extras" (list . .Values) | mustFromJson).sidecars }}{{ include "kafka-k8s.kafka.yaml" . | nindent 6 }}{{ end }}
+      {{- /* Init containers */}}
+      {{- if or .Values.rack.enabled .Values.metrics.enabled .Values.initContainers }}
       initContainers:
+      {{- if .Values.rack.enabled }}
+      - name: zone
+        image: {{ include "kafka-k8s.kafka.image" (list . .Values.rack.image) | quote }}
+        command:
+        - /bin/sh
+        - "-c"
+        - "kubectl get node \"$NODE_NAME\" -o 'jsonpath={.metadata.labels.topology\\.kubernetes\\.io/zone}' >/run/kafka/zone"
+        env:
+        - name: NODE_NAME
+          valueFrom:
+            fieldRef:
+              fieldPath: spec.nodeName
+        - name: HOME
+          value: /tmp
+        imagePullPolicy: {{ .Values.rack.image.pullPolicy }}
+        resources:
+          limits:
+            {{- /* CPU limit */}}
+            {{- if .Values.resources.limits.cpu }}
+            cpu: "1"
+            {{- end }}
+            memory: 128Mi
+          requests:
+            cpu: 50m
+            memory: 128Mi
+        securityContext:
+          allowPrivilegeEscalation: false
+          capabilities:
+            drop:
+            - ALL
+          readOnlyRootFilesystem: true
+        terminationMessagePolicy: FallbackToLogsOnError
+        volumeMounts:
+        - name: run
+          mountPath: /run/kafka
+        - name: tmp
+          mountPath: /tmp
+        - name: node-reader-token
+          mountPath: /var/run/secrets/kubernetes.io/serviceaccount
+          readOnly: true
+      {{- end }}
+      {{- if .Values.metrics.enabled }}
       - name: copy-jmx-exporter
         image: {{ include "kafka-k8s.kafka.image" (list . .Values.metrics.image) | quote }}
         command:
@@ -240,17 +294,24 @@ spec:
         - name: jmx-exporter
           mountPath: /jmx-exporter
       {{- end }}
-      serviceAccountName: {{ include "kafka-k8s.kafka.fullname" . }}-broker
+      {{- with (include "kafka-k8s.kafka.extras" (list . .Values) | mustFromJson).initContainers }}{{ include "kafka-k8s.kafka.yaml" . | nindent 6 }}{{ end }}
+      {{- end }}
+      serviceAccountName: {{ include "kafka-k8s.kafka.serviceAccount" . | quote }}
       terminationGracePeriodSeconds: {{ int .Values.terminationGracePeriodSeconds }}
-      {{- /* Even spread over zones */}}
-      {{- if .Values.topologySpread }}
+      {{- /* Even spread over zones, strict spread over zones */}}
+      {{- if or .Values.topologySpread .Values.strictSpread }}
       topologySpreadConstraints:
       - labelSelector:
           matchLabels:
             {{- include "kafka-k8s.kafka.broker.selectorLabels" . | nindent 12 }}
         maxSkew: 1
         topologyKey: topology.kubernetes.io/zone
+        {{- /* Strict spread over zones */}}
+        {{- if .Values.strictSpread }}
+        whenUnsatisfiable: DoNotSchedule
+        {{- else }}
         whenUnsatisfiable: ScheduleAnyway
+        {{- end }}
       {{- end }}
       volumes:
       - name: config
@@ -294,6 +355,24 @@ spec:
       - name: tmp
         emptyDir:
           sizeLimit: 100Mi
+      {{- if .Values.rack.enabled }}
+      - name: node-reader-token
+        projected:
+          sources:
+          - serviceAccountToken:
+              expirationSeconds: 600
+              path: token
+          - configMap:
+              name: kube-root-ca.crt
+              items:
+              - key: ca.crt
+                path: ca.crt
+          - downwardAPI:
+              items:
+              - fieldRef:
+                  fieldPath: metadata.namespace
+                path: namespace
+      {{- end }}
       {{- if .Values.metrics.enabled }}
       - name: jmx-exporter
         emptyDir:
@@ -305,6 +384,7 @@ spec:
         configMap:
           name: {{ .Values.metrics.existingConfigMap | quote }}
       {{- end }}
+      {{- with .Values.extraVolumes }}{{ include "kafka-k8s.kafka.yaml" . | nindent 6 }}{{ end }}
       - name: image-volumes
         emptyDir:
           sizeLimit: 1Mi

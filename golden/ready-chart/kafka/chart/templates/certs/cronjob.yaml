@@ -66,9 +66,9 @@ spec:
               value: /etc/kafka-k8s/provisioner.jar
             - name: HOSTS
               {{- if .Values.controller.enabled }}
-              value: {{ printf "*.%s-controller-headless.%s.svc.%s *.%s-broker-headless.%s.svc.%s %s-bootstrap %s-bootstrap.%s %s-bootstrap.%s.svc %s-bootstrap.%s.svc.%s" (include "kafka-k8s.kafka.fullname" .) .Release.Namespace .Values.clusterDomain (include "kafka-k8s.kafka.fullname" .) .Release.Namespace .Values.clusterDomain (include "kafka-k8s.kafka.fullname" .) (include "kafka-k8s.kafka.fullname" .) .Release.Namespace (include "kafka-k8s.kafka.fullname" .) .Release.Namespace (include "kafka-k8s.kafka.fullname" .) .Release.Namespace .Values.clusterDomain | quote }}
+              value: {{ printf "*.%s-controller-headless.%s.svc.%s *.%s-broker-headless.%s.svc.%s %s %s.%s %s.%s.svc %s.%s.svc.%s" (include "kafka-k8s.kafka.fullname" .) .Release.Namespace .Values.clusterDomain (include "kafka-k8s.kafka.fullname" .) .Release.Namespace .Values.clusterDomain (include "kafka-k8s.kafka.bootstrap" .) (include "kafka-k8s.kafka.bootstrap" .) .Release.Namespace (include "kafka-k8s.kafka.bootstrap" .) .Release.Namespace (include "kafka-k8s.kafka.bootstrap" .) .Release.Namespace .Values.clusterDomain | quote }}
               {{- else }}
-              value: {{ printf "*.%s-broker-headless.%s.svc.%s %s-bootstrap %s-bootstrap.%s %s-bootstrap.%s.svc %s-bootstrap.%s.svc.%s" (include "kafka-k8s.kafka.fullname" .) .Release.Namespace .Values.clusterDomain (include "kafka-k8s.kafka.fullname" .) (include "kafka-k8s.kafka.fullname" .) .Release.Namespace (include "kafka-k8s.kafka.fullname" .) .Release.Namespace (include "kafka-k8s.kafka.fullname" .) .Release.Namespace .Values.clusterDomain | quote }}
+              value: {{ printf "*.%s-broker-headless.%s.svc.%s %s %s.%s %s.%s.svc %s.%s.svc.%s" (include "kafka-k8s.kafka.fullname" .) .Release.Namespace .Values.clusterDomain (include "kafka-k8s.kafka.bootstrap" .) (include "kafka-k8s.kafka.bootstrap" .) .Release.Namespace (include "kafka-k8s.kafka.bootstrap" .) .Release.Namespace (include "kafka-k8s.kafka.bootstrap" .) .Release.Namespace .Values.clusterDomain | quote }}
               {{- end }}
             - name: KAFKA_HEAP_OPTS
               value: "-Xmx192m"
@@ -77,7 +77,7 @@ spec:
             - name: LOG_DIR
               value: /tmp/logs
             - name: OTHER_HOSTS
-              value: {{ concat (list "localhost") (include "kafka-k8s.kafka.externalHosts" (list . false) | fromJsonArray) (include "kafka-k8s.kafka.externalHosts" (list . true) | fromJsonArray) | join " " | quote }}
+              value: {{ concat (list "localhost") (include "kafka-k8s.kafka.externalHosts" (list . false) | mustFromJson) (include "kafka-k8s.kafka.externalHosts" (list . true) | mustFromJson) | join " " | quote }}
             - name: SUBJECT
               value: {{ printf "CN=%s,OU=%s" (include "kafka-k8s.kafka.fullname" .) .Release.Namespace | quote }}
             - name: TLS_SECRET

@@ -183,10 +183,10 @@ answers() {
 
 hosts() { i=0; while [ $i -lt "$2" ]; do echo "$1-$i$3"; i=$((i + 1)); done; }
 peers() { hosts {{ include "kafka-k8s.kafka.fullname" . }}-controller {{ int .Values.controller.replicaCount }} .{{ include "kafka-k8s.kafka.fullname" . }}-controller-headless.{{ .Release.Namespace }}.svc.{{ .Values.clusterDomain }}; }
-# others NUMBER: whether so many of the other servers answer.
+# others NUMBER [HOSTS]: whether so many of the other servers answer.
 others() {
   missing=$1
-  for other in $(peers); do
+  for other in ${2:-$(peers)}; do
     [ "$other" = "$host" ] || ! answers "$other" || missing=$((missing - 1))
     [ $missing -gt 0 ] || return 0
   done
@@ -467,17 +467,12 @@ listeners=CONTROLLER://:9093
 {{- $items := list }}
 {{- if .Values.tls.enabled }}
 {{- $items = append $items "REPLICATION_TLS:SSL" }}
-{{- $items = append $items "CLIENT:SASL_SSL" }}
 {{- else }}
 {{- $items = append $items "REPLICATION:PLAINTEXT" }}
-{{- $items = append $items "CLIENT:PLAINTEXT" }}
 {{- end }}
+{{- $items = append $items (printf "CLIENT:%s" (include "kafka-k8s.kafka.protocol" (list . "client"))) }}
 {{- if .Values.externalAccess.enabled }}
-{{- if .Values.tls.enabled }}
-{{- $items = append $items "EXTERNAL:SASL_SSL" }}
-{{- else }}
-{{- $items = append $items "EXTERNAL:PLAINTEXT" }}
-{{- end }}
+{{- $items = append $items (printf "EXTERNAL:%s" (include "kafka-k8s.kafka.protocol" (list . "external"))) }}
 {{- end }}
 {{- if .Values.tls.enabled }}
 {{- $items = append $items "CONTROLLER_TLS:SSL" }}
@@ -511,11 +506,11 @@ transaction.state.log.min.isr={{ include "kafka-k8s.kafka.minInsyncReplicas" (li
 share.coordinator.state.topic.replication.factor={{ include "kafka-k8s.kafka.replicationFactor" (list . "share.coordinator.state.topic.replication.factor") }}
 share.coordinator.state.topic.min.isr={{ include "kafka-k8s.kafka.minInsyncReplicas" (list . "share.coordinator.state.topic.min.isr" "share.coordinator.state.topic.replication.factor") }}
 {{- /* Broker settings */}}
-{{- if include "kafka-k8s.kafka.controller.settings" . | fromJson }}
+{{- if include "kafka-k8s.kafka.controller.settings" . | mustFromJson }}
 
 # Settings of the description
 {{- end }}
-{{- range $name, $value := include "kafka-k8s.kafka.controller.settings" . | fromJson }}
+{{- range $name, $value := include "kafka-k8s.kafka.controller.settings" . | mustFromJson }}
 {{ $name }}={{ $value }}
 {{- end }}
 {{ end -}}
@@ -575,8 +570,9 @@ agent=$([ ! -f /opt/jmx-exporter/jmx_prometheus_javaagent.jar ] || echo "-javaag
 {{- end }}
 export KAFKA_HEAP_OPTS="-Xms{{ include "kafka-k8s.kafka.heap" (list .Values.controller 50) }}m -Xmx{{ include "kafka-k8s.kafka.heap" (list .Values.controller 50) }}m -XX:+ExitOnOutOfMemoryError"
 export KAFKA_LOG4J_OPTS="-Dlog4j2.configurationFile=/etc/kafka-k8s/log4j2.yaml"
-{{- if .Values.metrics.enabled }}
-export KAFKA_OPTS="$agent"
+{{- /* JVM options */}}
+{{- if include "kafka-k8s.kafka.jvmOptions" (list . .Values.controller) }}
+export KAFKA_OPTS="{{ include "kafka-k8s.kafka.jvmOptions" (list . .Values.controller) }}"
 {{- end }}
 # No -loggc: its files would grow in an emptyDir.
 export EXTRA_ARGS="-name kafkaServer"

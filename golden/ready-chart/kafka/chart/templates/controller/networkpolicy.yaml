@@ -40,6 +40,7 @@ spec:
     - port: metrics
       protocol: TCP
   {{- end }}
+  {{- with (include "kafka-k8s.kafka.extras" (list . .Values.controller) | mustFromJson).ingress }}{{ include "kafka-k8s.kafka.yaml" . | nindent 2 }}{{ end }}
   podSelector:
     matchLabels:
       {{- include "kafka-k8s.kafka.controller.selectorLabels" . | nindent 6 }}

@@ -106,9 +106,17 @@ spec:
             {{- if include "kafka-k8s.kafka.cpuLimit" (list . .Values.controller.resources.limits.cpu .Values.controller.resources.requests.cpu) }}
             cpu: {{ include "kafka-k8s.kafka.cpuLimit" (list . .Values.controller.resources.limits.cpu .Values.controller.resources.requests.cpu) | quote }}
             {{- end }}
+            {{- /* Limit of ephemeral storage */}}
+            {{- if index .Values.controller.resources.limits "ephemeral-storage" }}
+            ephemeral-storage: {{ index .Values.controller.resources.limits "ephemeral-storage" | quote }}
+            {{- end }}
             memory: {{ .Values.controller.resources.limits.memory | quote }}
           requests:
             cpu: {{ .Values.controller.resources.requests.cpu | quote }}
+            {{- /* Requested ephemeral storage */}}
+            {{- if index .Values.controller.resources.requests "ephemeral-storage" }}
+            ephemeral-storage: {{ index .Values.controller.resources.requests "ephemeral-storage" | quote }}
+            {{- end }}
             memory: {{ .Values.controller.resources.limits.memory | quote }}
         securityContext:
           allowPrivilegeEscalation: false
@@ -153,22 +161,26 @@ spec:
           mountPath: /etc/kafka-k8s-jmx-rules
           readOnly: true
         {{- end }}
+        {{- with (include "kafka-k8s.kafka.extras" (list . .Values.controller) | mustFromJson).mounts }}{{ include "kafka-k8s.kafka.yaml" . | nindent 8 }}{{ end }}
         - name: image-volumes
           mountPath: /etc/kafka/secrets
           readOnly: true
         - name: image-volumes
           mountPath: /mnt/shared/config
           readOnly: true
+      {{- with (include "kafka-k8s.kafka.extras" (list . .Values.controller) | mustFromJson).sidecars }}{{ include "kafka-k8s.kafka.yaml" . | nindent 6 }}{{ end }}
       enableServiceLinks: false
       {{- /* Pull secrets */}}
-      {{- if include "kafka-k8s.kafka.pullSecrets" . | fromJsonArray }}
+      {{- if include "kafka-k8s.kafka.pullSecrets" . | mustFromJson }}
       imagePullSecrets:
-      {{- range include "kafka-k8s.kafka.pullSecrets" . | fromJsonArray }}
+      {{- range include "kafka-k8s.kafka.pullSecrets" . | mustFromJson }}
       - name: {{ . | quote }}
       {{- end }}
       {{- end }}
-      {{- if .Values.metrics.enabled }}
+      {{- /* JMX metrics, added init containers */}}
+      {{- if or .Values.metrics.enabled .Values.controller.initContainers }}
       initContainers:
+      {{- if .Values.metrics.enabled }}
       - name: copy-jmx-exporter
         image: {{ include "kafka-k8s.kafka.image" (list . .Values.metrics.image) | quote }}
         command:
@@ -203,6 +215,8 @@ spec:
         - name: jmx-exporter
           mountPath: /jmx-exporter
       {{- end }}
+      {{- with (include "kafka-k8s.kafka.extras" (list . .Values.controller) | mustFromJson).initContainers }}{{ include "kafka-k8s.kafka.yaml" . | nindent 6 }}{{ end }}
+      {{- end }}
       {{- /* Node selector */}}
       {{- if .Values.controller.nodeSelector }}
       nodeSelector:
@@ -215,17 +229,17 @@ spec:
       securityContext:
         {{- /* OpenShift */}}
         {{- if not .Values.openshift }}
-        fsGroup: 1000
+        fsGroup: {{ int .Values.podSecurityContext.fsGroup }}
         {{- end }}
         fsGroupChangePolicy: OnRootMismatch
         {{- /* OpenShift */}}
         {{- if not .Values.openshift }}
-        runAsGroup: 1000
+        runAsGroup: {{ int .Values.podSecurityContext.runAsGroup }}
         {{- end }}
         runAsNonRoot: true
         {{- /* OpenShift */}}
         {{- if not .Values.openshift }}
-        runAsUser: 1000
+        runAsUser: {{ int .Values.podSecurityContext.runAsUser }}
         {{- end }}
         seccompProfile:
           type: RuntimeDefault
@@ -239,7 +253,7 @@ spec:
       {{- /* Tolerations */}}
       {{- if .Values.controller.tolerations }}
       tolerations:
-      {{- toYaml .Values.controller.tolerations | nindent 6 }}
+      {{- include "kafka-k8s.kafka.yaml" .Values.controller.tolerations | nindent 6 }}
       {{- end }}
       topologySpreadConstraints:
       - labelSelector:
@@ -247,7 +261,12 @@ spec:
             {{- include "kafka-k8s.kafka.controller.selectorLabels" . | nindent 12 }}
         maxSkew: 1
         topologyKey: topology.kubernetes.io/zone
+        {{- /* Strict spread over zones */}}
+        {{- if .Values.strictSpread }}
+        whenUnsatisfiable: DoNotSchedule
+        {{- else }}
         whenUnsatisfiable: ScheduleAnyway
+        {{- end }}
       volumes:
       - name: config
         configMap:
@@ -301,6 +320,7 @@ spec:
         configMap:
           name: {{ .Values.metrics.existingConfigMap | quote }}
       {{- end }}
+      {{- with .Values.controller.extraVolumes }}{{ include "kafka-k8s.kafka.yaml" . | nindent 6 }}{{ end }}
       - name: image-volumes
         emptyDir:
           sizeLimit: 1Mi

@@ -36,7 +36,7 @@ volumes:
     name: {{ include "kafka-k8s.kafka.fullname" . }}-topics
 {{- end }}
 {{- /* Users */}}
-{{- if include "kafka-k8s.kafka.credentials" . | fromJson }}
+{{- if include "kafka-k8s.kafka.credentials" . | mustFromJson }}
 - name: applications
   configMap:
     name: {{ include "kafka-k8s.kafka.fullname" . }}-applications
@@ -120,7 +120,7 @@ volumeMounts:
   readOnly: true
 {{- end }}
 {{- /* Users */}}
-{{- if include "kafka-k8s.kafka.credentials" . | fromJson }}
+{{- if include "kafka-k8s.kafka.credentials" . | mustFromJson }}
 - name: applications
   mountPath: /etc/kafka-provisioning/applications
   readOnly: true

@@ -1,5 +1,5 @@
 {{ include "kafka-k8s.kafka.values" . -}}
-{{- range $name, $value := include "kafka-k8s.kafka.userNamespaces" . | fromJson }}
+{{- range $name, $value := include "kafka-k8s.kafka.userNamespaces" . | mustFromJson }}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding

@@ -1,6 +1,6 @@
 {{ include "kafka-k8s.kafka.values" . -}}
 {{- /* Topics or users */}}
-{{- if or .Values.topics .Values.finalizedVersion (include "kafka-k8s.kafka.credentials" . | fromJson) }}
+{{- if or .Values.topics .Values.finalizedVersion (include "kafka-k8s.kafka.credentials" . | mustFromJson) }}
 apiVersion: batch/v1
 kind: CronJob
 metadata:

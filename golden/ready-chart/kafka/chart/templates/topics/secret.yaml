@@ -1,5 +1,5 @@
 {{ include "kafka-k8s.kafka.values" . -}}
-{{- range $name, $value := include "kafka-k8s.kafka.credentials" . | fromJson }}
+{{- range $name, $value := include "kafka-k8s.kafka.credentials" . | mustFromJson }}
 ---
 apiVersion: v1
 kind: Secret

@@ -14,5 +14,5 @@ metadata:
   labels:
     {{- include "kafka-k8s.kafka.topics.labels" . | nindent 4 }}
 data:
-  {{- include "kafka-k8s.kafka.entries" (list 2 (include "kafka-k8s.kafka.topics" . | fromJson)) }}
+  {{- include "kafka-k8s.kafka.entries" (list 2 (include "kafka-k8s.kafka.topics" . | mustFromJson)) }}
 {{- end }}

@@ -115,6 +115,7 @@ done
 {{ end -}}
 
 {{- define "kafka-k8s.shop.broker.facts.properties" -}}
+bootstrap-service={{ include "kafka-k8s.shop.bootstrap" . }}
 cluster-id={{ include "kafka-k8s.shop.clusterId" . }}
 format=3
 node-ids=0
@@ -139,10 +140,10 @@ answers() {
 
 hosts() { i=0; while [ $i -lt "$2" ]; do echo "$1-$i$3"; i=$((i + 1)); done; }
 peers() { hosts {{ include "kafka-k8s.shop.fullname" . }}-broker 3 .{{ include "kafka-k8s.shop.fullname" . }}-broker-headless.{{ .Release.Namespace }}.svc.{{ .Values.clusterDomain }}; }
-# others NUMBER: whether so many of the other servers answer.
+# others NUMBER [HOSTS]: whether so many of the other servers answer.
 others() {
   missing=$1
-  for other in $(peers); do
+  for other in ${2:-$(peers)}; do
     [ "$other" = "$host" ] || ! answers "$other" || missing=$((missing - 1))
     [ $missing -gt 0 ] || return 0
   done
@@ -188,6 +189,7 @@ check_voters() {
   [ "$(echo "${ACCEPTED_VOTERS:-}" | tr -cs 0-9 '\n' | sed '/^$/d' | sorted)" != "$named" ] || return 0
   refusal="The data of $POD_NAME belongs to the controllers $noted, but its settings name the controllers $named. Kafka could lose all topics, so the disk is untouched."
   refusal="$refusal If the settings are wrong, revert the change of the controllers, and delete this pod."
+  refusal="$refusal To add brokers, set voters to $(echo "$noted" | tr , '\n' | grep -c .) in the chart's values or the description."
   refusal="$refusal Only if $named have the metadata of all your topics, set the environment variable ACCEPTED_VOTERS=$named."
   [ ! -w /dev/termination-log ] || echo "$refusal" >/dev/termination-log
   echo "$refusal" >&2
@@ -365,11 +367,11 @@ transaction.state.log.min.isr={{ include "kafka-k8s.shop.minInsyncReplicas" (lis
 share.coordinator.state.topic.replication.factor={{ include "kafka-k8s.shop.replicationFactor" (list . "share.coordinator.state.topic.replication.factor") }}
 share.coordinator.state.topic.min.isr={{ include "kafka-k8s.shop.minInsyncReplicas" (list . "share.coordinator.state.topic.min.isr" "share.coordinator.state.topic.replication.factor") }}
 {{- /* Broker settings */}}
-{{- if include "kafka-k8s.shop.settings" . | fromJson }}
+{{- if include "kafka-k8s.shop.settings" . | mustFromJson }}
 
 # Settings of the description
 {{- end }}
-{{- range $name, $value := include "kafka-k8s.shop.settings" . | fromJson }}
+{{- range $name, $value := include "kafka-k8s.shop.settings" . | mustFromJson }}
 {{ $name }}={{ $value }}
 {{- end }}
 {{ end -}}
@@ -391,6 +393,8 @@ host="$POD_NAME.{{ include "kafka-k8s.shop.fullname" . }}-broker-headless.{{ .Re
   echo "node.id=${POD_NAME##*-}"
   echo "advertised.listeners=REPLICATION_TLS://$host:9191,CLIENT://$host:9092,CONTROLLER_TLS://$host:9193"
 } >"$config"
+# The next line restarts no pod when it changes. It turns a pod that is not a voter into a plain broker.
+grep -Eq "^controller[.]quorum[.]voters=(.*,)?${POD_NAME##*-}@" "$config" || { plain=$(sed -En 's/^(process[.]roles=broker),controller$/\1/p; /^(advertised[.])?listeners=/s/,CONTROLLER(_TLS)?:[^,]*//gp' "$config"); echo "$plain" >>"$config"; }
 /bin/sh /etc/kafka-k8s/certificates.sh
 /bin/sh /etc/kafka-k8s/certificates.sh watch &
 # Kafka would start on an empty folder beside its data without a word, and others would delete theirs.
@@ -454,9 +458,10 @@ exit "$code"
 # A server that hangs does not hear the order to stop.
 if [ -f /run/kafka/in-sync ] && [ -f /run/kafka/silent ] && { ! answers localhost || hangs; }; then kill_server; exit 0; fi
 [ ! -f /run/kafka/in-sync ] || echo stops >/run/kafka/in-sync
+voters() { sed -n 's/^controller[.]quorum[.]voters=//p' /etc/kafka-k8s/server.properties | tr , '\n' | sed 's/.*@//; s/:.*//'; }
 # Whether each partition that this broker has in sync has all other replicas.
 replaceable() { timeout $((end + 20 - $(up))) /opt/kafka/bin/kafka-run-class.sh io.github.kafkak8s.node.NodeTool replaceable --bootstrap-server "$host:9191" --command-config /etc/kafka-k8s/admin.properties --id "$id" >/dev/null 2>&1; }
-may_stop() { others 2 && replaceable; }
+may_stop() { others 2 "$(voters)" && replaceable; }
 # The pod knows its own name from /etc/hosts, even when its Service is gone.
 reachable() { for _ in 1 2 3; do timeout 5 bash -c ": </dev/tcp/$host/9191 </dev/tcp/${host#*.}/9191" 2>/dev/null && return; sleep 1; done; return 1; }
 end=$(($(up) + 160))

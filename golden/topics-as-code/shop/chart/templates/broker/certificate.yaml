@@ -15,10 +15,10 @@ spec:
   commonName: {{ include "kafka-k8s.shop.fullname" . | quote }}
   dnsNames:
   - {{ printf "*.%s-broker-headless.%s.svc.%s" (include "kafka-k8s.shop.fullname" .) .Release.Namespace .Values.clusterDomain | quote }}
-  - {{ include "kafka-k8s.shop.fullname" . }}-bootstrap
-  - {{ include "kafka-k8s.shop.fullname" . }}-bootstrap.{{ .Release.Namespace }}
-  - {{ include "kafka-k8s.shop.fullname" . }}-bootstrap.{{ .Release.Namespace }}.svc
-  - {{ include "kafka-k8s.shop.fullname" . }}-bootstrap.{{ .Release.Namespace }}.svc.{{ .Values.clusterDomain }}
+  - {{ include "kafka-k8s.shop.bootstrap" . | quote }}
+  - {{ include "kafka-k8s.shop.bootstrap" . }}.{{ .Release.Namespace }}
+  - {{ include "kafka-k8s.shop.bootstrap" . }}.{{ .Release.Namespace }}.svc
+  - {{ include "kafka-k8s.shop.bootstrap" . }}.{{ .Release.Namespace }}.svc.{{ .Values.clusterDomain }}
   - localhost
   duration: "8760h0m0s"
   issuerRef:

@@ -34,7 +34,7 @@ spec:
         matchLabels:
           app.kubernetes.io/instance: {{ include "kafka-k8s.shop.fullname" . | quote }}
           app.kubernetes.io/name: kafka
-    {{- toYaml .Values.listeners.client.peers | nindent 4 }}
+    {{- include "kafka-k8s.shop.yaml" .Values.listeners.client.peers | nindent 4 }}
     {{- end }}
   podSelector:
     matchLabels:

@@ -22,7 +22,7 @@ data:
     secret=enricher-kafka-credentials
     scram=true
     authority=/etc/kafka-tls/cluster/ca.crt
-    client.bootstrap.servers={{ include "kafka-k8s.shop.fullname" . }}-bootstrap.{{ .Release.Namespace }}.svc:9092
+    client.bootstrap.servers={{ include "kafka-k8s.shop.bootstrap" . }}.{{ .Release.Namespace }}.svc:9092
     client.security.protocol=SASL_SSL
     client.group.id=enricher
   kafka-consumer: |
@@ -33,7 +33,7 @@ data:
     secret=kafka-consumer-kafka-credentials
     scram=true
     authority=/etc/kafka-tls/cluster/ca.crt
-    client.bootstrap.servers={{ include "kafka-k8s.shop.fullname" . }}-bootstrap.{{ .Release.Namespace }}.svc:9092
+    client.bootstrap.servers={{ include "kafka-k8s.shop.bootstrap" . }}.{{ .Release.Namespace }}.svc:9092
     client.security.protocol=SASL_SSL
     client.group.id=kafka-consumer
   kafka-producer: |
@@ -43,5 +43,5 @@ data:
     secret=kafka-producer-kafka-credentials
     scram=true
     authority=/etc/kafka-tls/cluster/ca.crt
-    client.bootstrap.servers={{ include "kafka-k8s.shop.fullname" . }}-bootstrap.{{ .Release.Namespace }}.svc:9092
+    client.bootstrap.servers={{ include "kafka-k8s.shop.bootstrap" . }}.{{ .Release.Namespace }}.svc:9092
     client.security.protocol=SASL_SSL

@@ -14,5 +14,5 @@ metadata:
   labels:
     {{- include "kafka-k8s.shop.topics.labels" . | nindent 4 }}
 data:
-  {{- include "kafka-k8s.shop.entries" (list 2 (include "kafka-k8s.shop.topics" . | fromJson)) }}
+  {{- include "kafka-k8s.shop.entries" (list 2 (include "kafka-k8s.shop.topics" . | mustFromJson)) }}
 {{- end }}
