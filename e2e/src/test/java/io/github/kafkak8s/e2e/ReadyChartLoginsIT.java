@@ -142,6 +142,7 @@ class ReadyChartLoginsIT {
         records.check(topic);
     }
 
+    /** The partner loses its password while brokers restart. A deletion would make them forget the writer's password, too. */
     @Test
     @Order(3)
     @DisplayName("brokers load an agent and ask for certificates outside, while records are written")

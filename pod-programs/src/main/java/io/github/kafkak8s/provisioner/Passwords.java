@@ -11,11 +11,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.UUID;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ScramCredentialInfo;
 import org.apache.kafka.clients.admin.ScramMechanism;
 import org.apache.kafka.clients.admin.UserScramCredentialAlteration;
-import org.apache.kafka.clients.admin.UserScramCredentialDeletion;
 import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.errors.SaslAuthenticationException;
@@ -24,6 +24,9 @@ import org.apache.kafka.common.errors.UnsupportedSaslMechanismException;
 /** The SCRAM credentials in Kafka. Kafka never returns a password, so only a login shows whether a password is correct. */
 final class Passwords {
     private static final int ITERATIONS = 8192;
+    /** The number of iterations that marks a removed password. */
+    private static final int REMOVED = 4099;
+
     private static final String LOGIN_MILLIS = "20000";
     private static final long POLL_MILLIS = 50;
     /** SCRAM-SHA-512 changes last. Its login decides whether a password is set, so the next run completes an interrupted change. */
@@ -40,9 +43,13 @@ final class Passwords {
         for (var user : Answers.get(admin.describeUserScramCredentials().all()).values()) {
             Set<ScramMechanism> mechanisms = EnumSet.noneOf(ScramMechanism.class);
             for (ScramCredentialInfo credential : user.credentialInfos()) {
-                mechanisms.add(credential.mechanism());
+                if (credential.iterations() != REMOVED) {
+                    mechanisms.add(credential.mechanism());
+                }
             }
-            found.put(user.name(), mechanisms);
+            if (!mechanisms.isEmpty()) {
+                found.put(user.name(), mechanisms);
+            }
         }
     }
 
@@ -116,10 +123,15 @@ final class Passwords {
         users.forEach(user -> report.change("user " + user + ": password set"));
     }
 
-    /** Removes all passwords of a user, and returns whether none is left. */
+    /**
+     * Removes all passwords of a user, and returns whether none is left. It overwrites them with a random password that nobody knows. A
+     * deletion is unsafe: if a KRaft node replays it together with the creation of the other users, Kafka's ScramDelta can drop them all.
+     */
     boolean remove(String user) {
         for (ScramMechanism mechanism : mechanisms(user)) {
-            if (!alter(List.of(new UserScramCredentialDeletion(user, mechanism)))
+            ScramCredentialInfo removed = new ScramCredentialInfo(mechanism, REMOVED);
+            if (!alter(List.of(new UserScramCredentialUpsertion(
+                            user, removed, UUID.randomUUID().toString())))
                     .isEmpty()) {
                 return false;
             }

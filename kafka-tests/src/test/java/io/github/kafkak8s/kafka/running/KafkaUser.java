@@ -179,7 +179,12 @@ final class KafkaUser {
 
     List<String> users() {
         List<String> users = new ArrayList<>();
-        admin(admin -> users.addAll(admin.describeUserScramCredentials().users().get()));
+        admin(admin -> admin.describeUserScramCredentials().all().get().forEach((user, credentials) -> {
+            // The Job marks removed passwords with this number of iterations.
+            if (credentials.credentialInfos().stream().anyMatch(credential -> credential.iterations() != 4099)) {
+                users.add(user);
+            }
+        }));
         users.sort(null);
         return users;
     }
