@@ -67,7 +67,7 @@ class ArchitectureTest {
             chart.template   yaml
             chart.discovery  chart.template
             chart.values     records model layout rewrite config scripts containers check resources yaml chart.discovery chart.template
-            chart.switches   records model layout rewrite config scripts check chart.template chart.discovery chart.values
+            chart.switches   records model layout rewrite config scripts containers resources yaml check chart.template chart.discovery chart.values
             chart.frame      text model layout facts config scripts containers check resources yaml chart.discovery chart.values chart.switches config.versions changes
             chart            records model layout rewrite config scripts containers resources yaml chart.template chart.discovery chart.values chart.switches chart.frame
             plan             layout facts yaml changes

@@ -215,7 +215,7 @@ class ListenerNotesTest {
         assertThat(notes(SECURED.security(s -> s.step(TlsStep.USED)), SECURED))
                 .anyMatch(note -> note.endsWith("User:ANONYMOUS. Create the ACLs before you apply this change."));
         assertThat(notes(SECURED, SECURED.security(s -> s.step(TlsStep.USED))))
-                .anyMatch(note -> note.startsWith("ACLs no longer apply to clients without TLS"));
+                .anyMatch(note -> note.startsWith("ACLs no longer apply to clients without a login"));
         assertThat(notes(SECURED, open)).anyMatch(note -> note.startsWith("ACLs are now turned off. Any client"));
         assertThat(notes(SECURED, SECURED.security(s -> s.superUsers("admins"))))
                 .contains("ACLs now restrict these former super users: User:ops.");

@@ -59,7 +59,7 @@ class SettingChecksTest {
                 "metric.reporters: '${file:/a:b}' -> refers to the config provider file",
                 "metric.reporters: '${file:/a:b}', config.providers: file -> config.providers.file.class",
                 "log.retention.ms: 168 -> If you mean hours, set log.retention.hours to 168",
-                "cordoned.log.dirs: /data -> '/config/cordoned.log.dirs'",
+                "cordoned.log.dirs: /data -> must be directories from log.dirs",
                 "cordoned.log.dirs: /var/lib/kafka/data/logs -> ",
                 "cordoned.log.dirs: '*' -> ",
                 "rsm.config.url: 'https://me:mine@example.com' -> config.rsm.config.url: looks like a secret"

@@ -85,6 +85,9 @@ public record FreeText(String name, String path, Function<String, KafkaCluster> 
         if (type instanceof ParameterizedType generic && generic.getRawType() == List.class) {
             return List.of("{id}");
         }
+        if (type instanceof ParameterizedType generic && generic.getRawType() == SortedSet.class) {
+            return new TreeSet<>(List.of(KEY));
+        }
         return type instanceof Class<?> words && words.isEnum() ? words.getEnumConstants()[0] : KEY;
     }
 

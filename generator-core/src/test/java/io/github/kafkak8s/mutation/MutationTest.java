@@ -55,8 +55,9 @@ class MutationTest {
     /** A word that a rule asks for, and refuses anywhere else. */
     private static final String DEMANDED = "Listener.openAccepted";
 
-    /** What only rules or the chart read. */
-    private static final String UNRENDERED = "TopicLimits[.].*|KafkaCluster[.]chartSwitches";
+    /** What only rules or the chart read, and flags that are valid only together with other changes. OtherLoginsTest renders these. */
+    private static final String UNRENDERED =
+            "TopicLimits[.].*|KafkaCluster[.]chartSwitches|Listener[.]scramWithoutTlsAccepted|Application[.]hasFullAccess";
 
     static final Mutations MUTATIONS = new Mutations(Map.ofEntries(
             Map.entry("KafkaCluster.clusterId", "AAAAAAAAAAAAAAAAAAAAAA"),
@@ -92,6 +93,7 @@ class MutationTest {
             Map.entry("Jvm.options", List.of("-XX:+UseStringDeduplication")),
             Map.entry("Settings.logConfiguration", "log4j.rootLogger=OFF"),
             Map.entry("Settings.loggers", new TreeMap<>(Map.of("mutated", LogLevel.WARN))),
+            Map.entry("Resources.ephemeralStorageLimit", Size.gibibytes(777)),
             Map.entry("Resources.cpuLimit", Cpu.cores(64)),
             Map.entry("Toleration.effect", Toleration.Effect.NO_EXECUTE),
             Map.entry("Toleration.period", Duration.ofSeconds(777)),

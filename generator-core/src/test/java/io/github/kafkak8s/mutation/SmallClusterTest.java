@@ -38,14 +38,14 @@ class SmallClusterTest {
             NodeLabels: label operator values
             OfZone: kubectl
             Placement: nearCoordination nearPods nodeSelector preferredNodes requiredNodes
-            Resources: cpuLimit
+            Resources: cpuLimit ephemeralStorage ephemeralStorageLimit
             SchedulingClasses: priority runtime scheduler
             StorageClass: bindingMode expansion mountOptions name parameters provisioner reclaimPolicy
             """;
 
     private static final String KEPT = """
             Additions: containers hostAliases initContainers mounts ports volumes
-            Application: listener name namespace oauthClient passwordSecret secret subject uses
+            Application: hasFullAccess listener name namespace oauthClient passwordSecret secret subject uses
             BrokerConfig: pluginSettings settings
             BrokerPool: name
             Brokers: count firstNodeId leaving logFolder metadataStorage mountPath nodeIds
@@ -80,7 +80,7 @@ class SmallClusterTest {
             KafkaExporter: groups topics
             KafkaScripts: folder suffix
             KontrolAgent: app masters role
-            Listener: allowed certificates kafkaName name openAccepted plainUsers port protocol scramSha256Accepted tokens
+            Listener: allowed certificates kafkaName name openAccepted plainUsers port protocol scramSha256Accepted scramWithoutTlsAccepted tokens
             LocalVolumes: size
             Login: mechanism secret user
             Metadata: annotations labels
@@ -89,7 +89,7 @@ class SmallClusterTest {
             Monitoring: detail discovery exporterConfig hasDashboard labels
             Mount: path readOnly volume
             NamedPort: name number
-            Names: service statefulSet
+            Names: service serviceAccount serviceAccountExists statefulSet
             Namespace: annotations created labels name
             NetworkPeer: cidr namespaceLabels podLabels
             Networking: bootstrapService bootstrapServiceAnnotations clusterDomain defaultPeers ipFamilies ipFamilyPolicy mesh networkPolicies

@@ -62,7 +62,7 @@ class ListenerRulesTest {
                 arguments(
                         listeners(CLIENT.acceptOpen()),
                         "listeners[client].acceptOpen: applies only to a listener without TLS that is exposed"
-                                + " outside Kubernetes. Remove it."));
+                                + " outside Kubernetes, or to a plaintext listener in a cluster with ACLs. Remove it."));
     }
 
     static Stream<Arguments> access() {

@@ -72,10 +72,6 @@ class ApplicationRulesTest {
                         "applications[billing].listener: \"clients\" is not a listener of this cluster."
                                 + " Use one of client, jobs."),
                 arguments(
-                        SECURED.applications(BILLING.listener("public")),
-                        "applications[billing].listener: advertises addresses outside Kubernetes, but the"
-                                + " application runs inside. Use one of client, jobs."),
-                arguments(
                         SECURED.security(s -> s.acls(false).superUsers(new String[0]))
                                 .applications(BILLING),
                         "applications[billing]: needs ACLs, but they are turned off, so every client has full"

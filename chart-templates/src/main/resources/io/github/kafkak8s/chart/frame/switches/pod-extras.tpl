@@ -265,6 +265,7 @@ Added containers can also mount the volumes `config` and `data`, with `readOnly:
 {{- end }}
 [% endfor %]
 [% if helm.isValue("serviceAccount.name") %]
+{{- $isUpgrade := .Release.IsUpgrade }}
 {{- with .Values.serviceAccount }}
 {{- if and .create (regexMatch (printf "^(default|%s-(controller|zookeeper|topics|certs|test-clients))$" $name) .name) }}
 serviceAccount.name: {{ .name }} is the name of another ServiceAccount. Use a different name, or set serviceAccount.create to false
@@ -272,7 +273,7 @@ serviceAccount.name: {{ .name }} is the name of another ServiceAccount. Use a di
 serviceAccount.name: has {{ len .name }} characters, but Kubernetes allows 253. Use a shorter name
 {{- else if and .annotations (not .create) }}
 serviceAccount.annotations: have no effect, because the chart does not create the ServiceAccount. Remove them, or set serviceAccount.create to true
-{{- else if and .name (not .create) }}
+{{- else if and .name (not .create) $isUpgrade }}
 {{- $account := lookup "v1" "ServiceAccount" $.Release.Namespace .name }}
 {{- $marks := dig "metadata" "annotations" dict $account }}
 {{- if and (eq (get $marks "meta.helm.sh/release-name") $.Release.Name) (eq (dig "metadata" "labels" "app.kubernetes.io/component" "" $account) "broker") (ne (get $marks "helm.sh/resource-policy") "keep") }}
