@@ -332,6 +332,7 @@ metrics.existingConfigMap: replaces the chart's rules, which its alerts and its 
 {{- if .Values.externalAccess.enabled }}{{ $ports = concat $ports (list "external" (int .Values.externalAccess.port)) }}{{ end }}
 {{- include "kafka-k8s.kafka.additionProblems" (dict "root" . "section" .Values "path" "" "ports" $ports "containers" (list) "readable" (list "config" "data") "taken" (list "/etc/kafka-k8s-jmx-rules" "/etc/kafka-k8s" "/run/kafka" "/etc/kafka-tls" "/run/kafka-tls" "/opt/jmx-exporter" "/bin" "/dev" "/lib" "/lib64" "/opt/java" "/opt/kafka" "/proc" "/sbin" "/sys" "/tmp" "/usr" "/var/run" "/etc/hostname" "/etc/hosts" "/etc/resolv.conf" "/var/lib/kafka/data" "/etc/kafka/secrets" "/mnt/shared/config")) }}
 {{- end }}
+{{- $isUpgrade := .Release.IsUpgrade }}
 {{- with .Values.serviceAccount }}
 {{- if and .create (regexMatch (printf "^(default|%s-(controller|zookeeper|topics|certs|test-clients))$" $name) .name) }}
 serviceAccount.name: {{ .name }} is the name of another ServiceAccount. Use a different name, or set serviceAccount.create to false
@@ -339,7 +340,7 @@ serviceAccount.name: {{ .name }} is the name of another ServiceAccount. Use a di
 serviceAccount.name: has {{ len .name }} characters, but Kubernetes allows 253. Use a shorter name
 {{- else if and .annotations (not .create) }}
 serviceAccount.annotations: have no effect, because the chart does not create the ServiceAccount. Remove them, or set serviceAccount.create to true
-{{- else if and .name (not .create) }}
+{{- else if and .name (not .create) $isUpgrade }}
 {{- $account := lookup "v1" "ServiceAccount" $.Release.Namespace .name }}
 {{- $marks := dig "metadata" "annotations" dict $account }}
 {{- if and (eq (get $marks "meta.helm.sh/release-name") $.Release.Name) (eq (dig "metadata" "labels" "app.kubernetes.io/component" "" $account) "broker") (ne (get $marks "helm.sh/resource-policy") "keep") }}

@@ -1,7 +1,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: company-certs-61965f1b
+  name: company-certs-9258bda2
   namespace: kafka
   annotations:
     argocd.argoproj.io/compare-options: IgnoreExtraneous

@@ -1,7 +1,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: company-replicas-ca99df4e
+  name: company-replicas-78ba0d2f
   namespace: kafka
   labels:
     app.kubernetes.io/component: topics

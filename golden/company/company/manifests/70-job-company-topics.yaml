@@ -1,7 +1,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: company-topics-9cd2ade3
+  name: company-topics-e5f2388d
   namespace: kafka
   annotations:
     argocd.argoproj.io/compare-options: IgnoreExtraneous
