@@ -44,7 +44,7 @@ class ReadmeIT {
         String removal =
                 steps.lines().filter(line -> line.startsWith("rm ")).findFirst().orElseThrow();
         String controllers = ".coordination(KRaft.dedicated(3))";
-        assertThat(steps).contains("Remove `.small()`", "Add `" + controllers + "`");
+        assertThat(steps).contains("Remove `.small()`", "add `" + controllers + "`");
 
         Process shell = new ProcessBuilder("bash", "-c", removal)
                 .directory(folder.toFile())
