@@ -253,6 +253,7 @@
 {{- end }}
 {{- end }}
 {{- $hosts := list }}
+{{- with first . }}{{ $all = print (include "kafka-k8s.kafka.bootstrap" .) "." .Release.Namespace | without $all }}{{ end }}
 {{- range without $all "localhost" | uniq }}
 {{- if regexMatch "^[0-9.]+$|:" . | eq (last $) }}{{ $hosts = append $hosts . }}{{ end }}
 {{- end }}
