@@ -167,7 +167,7 @@ class TopicNotesTest {
         assertThat(notes(secured.applications(billing), secured.applications(billing.listener("tokens"))))
                 .anyMatch(remedy -> remedy.startsWith(
                                 "applications[billing]: now logs in with tokens, but its password stays valid.")
-                        && remedy.endsWith("--entity-type users --entity-name billing --delete-config SCRAM-SHA-512"))
+                        && remedy.contains("--entity-name billing --add-config \"SCRAM-SHA-512=[iterations=4099,"))
                 .anyMatch(remedy -> remedy.endsWith(
                         "patch secret billing-kafka-credentials --type merge -p '{\"data\":{\"password\":null}}'"));
     }

@@ -178,11 +178,11 @@ final class Applications {
     private void refuseStrangers(String user, String difference) {
         if (passwords.has(user) && !managed.contains(user)) {
             throw new ProvisioningException("Kafka has a password for user " + user + " but " + difference
-                    + ". A new password would cut off running clients. Put the current password into the Secret, or delete it from Kafka with "
+                    + ". A new password would cut off running clients. Put the current password into the Secret, or overwrite it in Kafka with "
                     + passwords.mechanisms(user).stream()
                             .map(mechanism -> AclCommand.TOOL.replace("%s", "configs")
                                     + " --alter --entity-type users --entity-name " + AclCommand.quote(user)
-                                    + " --delete-config " + mechanism.mechanismName())
+                                    + " " + Passwords.removal(mechanism))
                             .collect(Collectors.joining("; ")));
         }
     }

@@ -142,6 +142,12 @@ final class Passwords {
         return true;
     }
 
+    /** The options with which kafka-configs.sh does the same as {@link #remove}. */
+    static String removal(ScramMechanism mechanism) {
+        return "--add-config \"" + mechanism.mechanismName() + "=[iterations=" + REMOVED
+                + ",password=$(openssl rand -hex 16)]\"";
+    }
+
     /** Returns the users whose change has failed. KRaft accepts only one change for each user in a request. */
     private Set<String> alter(List<UserScramCredentialAlteration> changes) {
         Set<String> failed = new TreeSet<>();

@@ -65,18 +65,23 @@ public final class ApplicationMoves {
         namespaces.forEach(namespace -> leftBehind(before, after, namespace, findings));
     }
 
-    /** The Job keeps it, because pods that have not restarted still log in with it. */
+    /**
+     * The Job keeps the password, because pods that have not restarted still log in with it. The command removes it as the Job's class
+     * Passwords does, because a deletion can make Kafka drop the passwords of other users.
+     */
     private static void password(RunningCluster after, String key, String user, Findings findings) {
         after.brokers()
-                .ifPresent(brokers -> findings.afterwards(
-                        Effect.DYNAMIC,
-                        Login.path(key)
-                                + ": now logs in with tokens, but its password stays valid. Delete the password when all its pods have restarted.",
-                        KafkaCommand.of(
-                                brokers,
-                                "kafka-configs",
-                                KafkaCommand.server(brokers) + " --alter --entity-type users --entity-name " + user
-                                        + " --delete-config SCRAM-SHA-512")));
+                .ifPresent(
+                        brokers -> findings.afterwards(
+                                Effect.DYNAMIC,
+                                Login.path(key)
+                                        + ": now logs in with tokens, but its password stays valid. Overwrite the password when all its pods have restarted.",
+                                KafkaCommand.of(
+                                        brokers,
+                                        "kafka-configs",
+                                        KafkaCommand.server(brokers) + " --alter --entity-type users --entity-name "
+                                                + user
+                                                + " --add-config \"SCRAM-SHA-512=[iterations=4099,password=$(openssl rand -hex 16)]\"")));
     }
 
     /** The Job removes no key, because a pod that still refers to the key could not start. */

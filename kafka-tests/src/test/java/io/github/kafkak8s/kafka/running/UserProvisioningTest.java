@@ -220,8 +220,8 @@ class UserProvisioningTest {
         admin.allowRead("clerk", "salaries");
         billing("user=clerk", "consumes=orders");
         String problems = """
-                problem: application billing: Kafka has a password for user clerk but Secret billing-kafka has no password. A new password would cut off running clients. Put the current password into the Secret, or delete it from Kafka with kafka-configs.sh \
-                --alter --entity-type users --entity-name clerk --delete-config SCRAM-SHA-512
+                problem: application billing: Kafka has a password for user clerk but Secret billing-kafka has no password. A new password would cut off running clients. Put the current password into the Secret, or overwrite it in Kafka with kafka-configs.sh \
+                --alter --entity-type users --entity-name clerk --add-config "SCRAM-SHA-512=[iterations=4099,password=$(openssl rand -hex 16)]"
                 problem: user clerk: has ACLs that are missing from the description. Add them there, or remove them with kafka-acls.sh \
                 --remove --allow-principal User:clerk --operation Read --topic salaries
                 exit code 1""";
@@ -277,7 +277,8 @@ class UserProvisioningTest {
         secrets.put("billing-kafka", "password", "typo");
         assertThat(billing("user=veteran").run("apply"))
                 .contains("for user veteran but only for SCRAM-SHA-256.")
-                .endsWith("--entity-name veteran --delete-config SCRAM-SHA-256\nexit code 1");
+                .endsWith(
+                        "--entity-name veteran --add-config \"SCRAM-SHA-256=[iterations=4099,password=$(openssl rand -hex 16)]\"\nexit code 1");
 
         secrets.put("billing-kafka", "password", "secret");
 
@@ -295,8 +296,8 @@ class UserProvisioningTest {
         admin.waitForBroker();
 
         assertThat(billing("user=both").run("apply")).endsWith("""
-                 kafka-configs.sh --alter --entity-type users --entity-name both --delete-config SCRAM-SHA-256; \
-                kafka-configs.sh --alter --entity-type users --entity-name both --delete-config SCRAM-SHA-512
+                 kafka-configs.sh --alter --entity-type users --entity-name both --add-config "SCRAM-SHA-256=[iterations=4099,password=$(openssl rand -hex 16)]"; \
+                kafka-configs.sh --alter --entity-type users --entity-name both --add-config "SCRAM-SHA-512=[iterations=4099,password=$(openssl rand -hex 16)]"
                 exit code 1""");
     }
 
