@@ -67,14 +67,14 @@ class ExtraValuesTest {
             controller: {sidecars: [{SMALL}]} | For the pods that store records, use sidecars instead
             sidecars: [{name: a, image: "a:1", resources: {limits: {memory: 64Mi, ephemeral-storage: 10Mi}}}] | the limit of sidecars[a] would apply to the whole pod
             sidecars: [{SMALL, env: [{name: HOST, value: a}, {name: ADDRESS, value: "$(HOST):80"}]}] | ADDRESS refers to HOST
-            sidecars: [{SMALL, envFrom: [{secretRef: null}]}] | needs exactly one source. Use secretRef
+            sidecars: [{SMALL, envFrom: [{secretRef: null}]}] | has no source. Write secretRef: {name: NAME}
             extraVolumeMounts: [{name: a, mountPath: /etc/kafka-k8s-jmx-rules}] | collides with /etc/kafka-k8s-jmx-rules
             jvmOptions: ["-XX:MaxDirectMemorySize=512Mi"] | Write -XX:MaxDirectMemorySize=512M.
             TLS, service: {type: LoadBalancer}, listeners: {client: {protocol: PLAINTEXT, acceptOpen: true}} | would give anyone outside Kubernetes full access
             externalAccess: {protocol: none} | must be one of SSL,
             service: {ports: {client: 29092}} | Set listeners.client.port to 29092
             jvmOptions: [-Xmx1g] | jvmOptions: -Xmx1g conflicts with the options that the chart sets
-            jvmOptions: ["-Da=$(id)"] | one option without spaces, quotes or $
+            jvmOptions: ["-Da=$(id)"] | punctuation that a shell ignores
             storage: {persistent: false}, resources: {limits: {ephemeral-storage: 1Gi}} | Use at least 1280Mi
             openshift: true, podSecurityContext: {runAsUser: 1001} | podSecurityContext: has no effect with openshift
             """)

@@ -2,6 +2,7 @@ package io.github.kafkak8s.chart;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.kafkak8s.Generator;
 import io.github.kafkak8s.model.KafkaCluster;
 import io.github.kafkak8s.model.listener.Certificates;
 import io.github.kafkak8s.model.listener.Listener;
@@ -40,6 +41,40 @@ class NotesWarningsTest {
                         "Warning: storage.persistent is false, so storage.attributesClassName has no effect.",
                         "Warning: the chart does not replace {id} in the annotation a of externalAccess.")
                 .doesNotContain("consumeRate", "annotation b");
+    }
+
+    @Test
+    void permissionsThatNobodyAskedFor() throws IOException {
+        String values = """
+                tls: {enabled: true, generated: true}
+                plainUsers: {names: [listed, root, forgotten], existingSecret: plain}
+                users: [{name: listed, owns: [a]}]
+                superUsers: [root]
+                rack: {enabled: true}
+                serviceAccount: {create: false}
+                """;
+
+        assertThat(notes(ChartFolder.files(READY), values))
+                .contains(
+                        "Warning: plainUsers.names: forgotten can log in, but gets no ACLs",
+                        "Warning: rack.enabled lets all pods with the ServiceAccount default read nodes.")
+                .doesNotContain("listed can log in", "root can log in");
+    }
+
+    @Test
+    void clientsWithoutALoginLoseTheirFullAccess() throws IOException {
+        Listener open = Listener.plaintext("open", 9094);
+        KafkaCluster cluster = KafkaCluster.named("kafka")
+                .namespace("kafka")
+                .security(s -> s.certificates(Certificates.issuedBy("ca")))
+                .listeners(Listener.scram("client", 9092), open);
+        KafkaCluster running = cluster.listeners(Listener.scram("client", 9092), open.acceptOpen());
+        Map<String, String> chart = Generator.chart(cluster, ChartFolder.INFO);
+
+        assertThat(notes(KnownObjects.in(chart, ClusterResources.of(running).objects()), "{}"))
+                .contains("Warning: kafka-broker, listener open: ACLs now apply to its clients");
+        assertThat(notes(KnownObjects.in(chart, ClusterResources.of(cluster).objects()), "{}"))
+                .doesNotContain("ACLs now apply");
     }
 
     @Test

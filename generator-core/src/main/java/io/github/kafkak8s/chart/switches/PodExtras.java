@@ -93,9 +93,11 @@ record PodExtras(PodSet described) {
                     .doc(
                             "JVM options and system properties of each " + pods
                                     + ", such as [-javaagent:/opt/agent/agent.jar, -Dkey=value]. Probes and tools do not get them.")
-                    .schema(Schemas.listOf(Schemas.pattern(
-                            "^(" + JvmRules.SAFE + ")$",
-                            "one option without spaces, quotes or $, such as -XX:MaxDirectMemorySize=512m")))
+                    .schema(
+                            Schemas.listOf(
+                                    Schemas.pattern(
+                                            "^(" + JvmRules.SAFE + ")$",
+                                            "one option of letters, digits and punctuation that a shell ignores, such as -XX:MaxDirectMemorySize=512m")))
                     .probes(List.of("-Dprobe=" + pods, "-Xss1m"), List.of("-javaagent:/" + pods + ".jar"), List.of())
                     .list(List.of(), changed((before, options) -> before.jvm(withOptions(before.jvm(), options))));
         }
@@ -282,19 +284,22 @@ record PodExtras(PodSet described) {
         List<String> taken = new ArrayList<>(MountRules.taken(described));
         taken.addAll(described.image().volumes());
         return Map.of(
-                "path", section(),
-                "section", (".Values." + section()).replaceFirst("[.]$", ""),
-                "hasOptions", offersOptions(),
-                "hasAdditions", offersAdditions(),
+                "path",
+                section(),
+                "section",
+                (".Values." + section()).replaceFirst("[.]$", ""),
+                "hasAdditions",
+                offersAdditions(),
                 "containers",
-                        ofFeatures.containers().stream()
-                                .map(ExtraContainer::name)
-                                .toList(),
+                ofFeatures.containers().stream().map(ExtraContainer::name).toList(),
                 "ports",
-                        Stream.concat(described.ports().stream(), Port.of(ofFeatures).stream())
-                                .toList(),
-                "taken", taken.stream().distinct().toList(),
-                "readable", PodNames.readable(described),
-                "ephemeral", ResourceRules.ephemeralBytes(described));
+                Stream.concat(described.ports().stream(), Port.of(ofFeatures).stream())
+                        .toList(),
+                "taken",
+                taken.stream().distinct().toList(),
+                "readable",
+                PodNames.readable(described),
+                "ephemeral",
+                ResourceRules.ephemeralBytes(described));
     }
 }

@@ -396,6 +396,14 @@ Warning: users[{{ $user.name }}].quota.{{ $limit }} allows only {{ $bytes }} byt
 {{- end }}
 {{- end }}
 {{- end }}
+{{- $permitted := .Values.superUsers | default list }}
+{{- range .Values.users }}{{ $permitted = append $permitted .name }}{{ end }}
+{{- range .Values.plainUsers.names }}
+{{- if not (has . $permitted) }}
+
+Warning: plainUsers.names: {{ . }} can log in, but gets no ACLs from this chart. Add an entry with this name to users.
+{{- end }}
+{{- end }}
 {{- if and .removedUsers .Values.tls.enabled }}
 {{- if or .Values.topics .Values.finalizedVersion (include "[= prefix =].logins" . | fromJsonArray) }}
 

@@ -33,4 +33,10 @@ Partitions from before rack.enabled keep their replicas where they are. To sprea
 
 Warning: config.replica.selector.class has no effect, because the brokers have no racks. Set rack.enabled to true.
 {{- end }}
+[% if helm.isValue("serviceAccount.name") and helm.isValue("rack.image.tag") %]
+{{- if and .Values.rack.enabled (include "[= prefix =].serviceAccount" . | eq "default") }}
+
+Warning: rack.enabled lets all pods with the ServiceAccount default read nodes. Name another account in serviceAccount.name, or set serviceAccount.create to true.
+{{- end }}
+[% endif %]
 [% endif %]

@@ -17,7 +17,7 @@ addresses, the StatefulSet.
 {{- join " " $all }}
 {{- end }}
 
-{{- /* Listeners that stay, but show another certificate or accept other tokens, each in a line. Arguments: the StatefulSets before and after. */}}
+{{- /* Listeners that stay, but restrict their clients, show another certificate or accept other tokens, each in a line. Arguments: the StatefulSets before and after. */}}
 {{- define "[= prefix =].loginNotes" -}}
 {{- range $name, $running := first . }}
 {{- with get (last $) $name }}
@@ -26,6 +26,9 @@ addresses, the StatefulSet.
 {{- $was := include "[= prefix =].properties" $running.files | fromJson }}
 {{- $is := include "[= prefix =].properties" .files | fromJson }}
 {{- range $listener, $port := $new.ports }}
+{{- if and (hasSuffix " PLAINTEXT" $port) (eq $port (get $old.ports $listener)) $old.anonymous $new.acls (not $new.anonymous) }}
+Warning: {{ $name }}, listener {{ $listener }}: ACLs now apply to its clients, which are User:ANONYMOUS. Without ACLs for that user, they lose all access.
+{{- end }}
 {{- if and (hasSuffix "SSL" $port) (eq $port (get $old.ports $listener)) }}
 {{- $secret := get $new.certificates $listener | default (get $new.certificates "cluster") }}
 {{- $isOwn := or (hasKey $old.certificates $listener) (hasKey $new.certificates $listener) }}

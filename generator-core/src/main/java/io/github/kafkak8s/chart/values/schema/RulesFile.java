@@ -15,8 +15,7 @@ public final class RulesFile {
 
     private static final String DEFINITIONS = "definitions";
 
-    private static final Set<String> FOR_EDITORS =
-            Set.of("description", "examples", "deprecationMessage", "doNotSuggest");
+    private static final Set<String> FOR_EDITORS = Set.of("description", "examples", "doNotSuggest");
 
     private static final Set<String> BY_NAME = Set.of("properties", "patternProperties", "dependencies", DEFINITIONS);
 
