@@ -132,8 +132,8 @@
 {{ $path }}.{{ .command | default list | join " " | include "kafka-k8s.kafka.isSecret" | empty | ternary "args" "command" }}: looks like a secret, and anyone who can read the release would see it. Use a variable with valueFrom, and refer to it as $(NAME)
 {{- end }}
 {{- range .envFrom }}
-{{- if ne (values . | compact | len) (ternary 2 1 (not (empty .prefix))) }}
-{{ $path }}.envFrom: {{ toJson . }} needs exactly one source. Use secretRef or configMapRef, with a name
+{{- if not .secretRef }}
+{{ $path }}.envFrom: {{ toJson . }} has no source. Write secretRef: {name: NAME}
 {{- end }}
 {{- end }}
 {{- $names := list }}

@@ -1,7 +1,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: company-certs-9258bda2
+  name: company-certs-fbadd619
   namespace: kafka
   annotations:
     argocd.argoproj.io/compare-options: IgnoreExtraneous

@@ -1,7 +1,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: company-replicas-78ba0d2f
+  name: company-replicas-f06f4d06
   namespace: kafka
   labels:
     app.kubernetes.io/component: topics

@@ -1,7 +1,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: company-topics-e5f2388d
+  name: company-topics-875f9a4e
   namespace: kafka
   annotations:
     argocd.argoproj.io/compare-options: IgnoreExtraneous

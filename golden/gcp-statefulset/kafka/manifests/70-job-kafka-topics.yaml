@@ -1,7 +1,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: kafka-topics-ada9d2f4
+  name: kafka-topics-937b74d2
   namespace: kafka
   annotations:
     argocd.argoproj.io/compare-options: IgnoreExtraneous

@@ -1,7 +1,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: test-cluster-1-topics-6dfe57fd
+  name: test-cluster-1-topics-4351b21f
   namespace: default
   annotations:
     argocd.argoproj.io/compare-options: IgnoreExtraneous

@@ -1,7 +1,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: observed-topics-6fd82743
+  name: observed-topics-9d584255
   namespace: kafka
   annotations:
     argocd.argoproj.io/compare-options: IgnoreExtraneous

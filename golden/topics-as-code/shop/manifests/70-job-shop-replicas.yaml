@@ -1,7 +1,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: shop-replicas-59d5a544
+  name: shop-replicas-f5b024c6
   namespace: shop
   labels:
     app.kubernetes.io/component: topics

@@ -1,7 +1,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: shop-topics-8d3959d0
+  name: shop-topics-8922b11d
   namespace: shop
   annotations:
     argocd.argoproj.io/compare-options: IgnoreExtraneous

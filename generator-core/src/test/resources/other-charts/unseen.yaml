@@ -1,18 +1,20 @@
 # Ten further public values files for Bitnami's chart, retyped and model-labelled, in the format of installations.yaml.
+# Entries with the key kafka-3 are for the chart charts/kafka-3.
 - name: DevDeNiro/k3d-stack
   values:
     config: {auto.create.topics.enable: true, delete.topic.enable: true, num.partitions: 3, default.replication.factor: 1}
   said: {no logins: "CLIENT:PLAINTEXT", KRaft: "process.roles=broker,controller", settings: num.partitions=3, newest Kafka: "apache/kafka:4"}
 - name: smk692/local-gitops
+  kafka-3: true
   values:
+    image: {tag: 3.9.0}
     replicaCount: 1
     resources: {requests: {cpu: 1}, limits: {cpu: 2, memory: 4Gi}}
     heap: 2Gi
     storage: {size: 10Gi, className: local-path}
     config: {num.partitions: 3, log.retention.hours: 168}
-  said: {one node: "replicas: 1", CPU: 'cpu: "2"', heap: -Xmx2048m, disk: "storage: 10Gi", class: local-path, settings: num.partitions=3, no logins: "CLIENT:PLAINTEXT"}
+  said: {one node: "replicas: 1", CPU: 'cpu: "2"', heap: -Xmx2048m, disk: "storage: 10Gi", class: local-path, settings: num.partitions=3, no logins: "CLIENT:PLAINTEXT", Kafka 3.9.0: "apache/kafka:3.9.0"}
   otherwise: {memory of twice the heap: 4Gi}
-  missing: [Kafka 3.9.0]
 - name: HonoraryIndians/axon
   values:
     global: {storageClass: nfs}
@@ -113,8 +115,9 @@
     logging in the format of Log4j 2: "fileName: \"/logs/"
   missing: [Kafka 3.6.0]
 - name: johnmillermca/stardatadblabs
+  kafka-3: true
   values:
-    image: {registry: "192.0.2.50:30500", repository: apache/kafka}
+    image: {registry: "192.0.2.50:30500", repository: apache/kafka, tag: 3.9.0}
     storage: {size: 20Gi, className: local-path}
     resources: {requests: {cpu: 500m}, limits: {cpu: 2, memory: 2Gi}}
     nodeSelector: {workload: kafka}
@@ -136,5 +139,5 @@
     user without limits: full.access=true
     node ports with logins: "EXTERNAL:SASL_PLAINTEXT"
     metrics: -javaagent
+    Kafka 3.9.0: "apache/kafka:3.9.0"
   otherwise: {memory request equal to the limit: 2Gi, pods log in with certificates: ssl.client.auth=required}
-  missing: [Kafka 3.9.0]

@@ -21,6 +21,9 @@
 {{- $was := include "kafka-k8s.shop.properties" $running.files | mustFromJson }}
 {{- $is := include "kafka-k8s.shop.properties" .files | mustFromJson }}
 {{- range $listener, $port := $new.ports }}
+{{- if and (hasSuffix " PLAINTEXT" $port) (eq $port (get $old.ports $listener)) $old.anonymous $new.acls (not $new.anonymous) }}
+Warning: {{ $name }}, listener {{ $listener }}: ACLs now apply to its clients, which are User:ANONYMOUS. Without ACLs for that user, they lose all access.
+{{- end }}
 {{- if and (hasSuffix "SSL" $port) (eq $port (get $old.ports $listener)) }}
 {{- $secret := get $new.certificates $listener | default (get $new.certificates "cluster") }}
 {{- $isOwn := or (hasKey $old.certificates $listener) (hasKey $new.certificates $listener) }}

@@ -1,6 +1,8 @@
 package io.github.kafkak8s.chart;
 
+import com.example.kafka.ReadyKafka3;
 import io.github.kafkak8s.chart.values.schema.RulesFile;
+import io.github.kafkak8s.resources.ClusterResources;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,6 +38,13 @@ final class ChartFolder {
     /** The chart of a base, written into a folder of its own. */
     static ChartFolder of(String base, Path folder) throws IOException {
         return new ChartFolder(files(base), folder.resolve(base));
+    }
+
+    /** The ready-made chart for Kafka 3. */
+    static ChartFolder ofKafka3(Path folder) throws IOException {
+        return of(
+                SharedFiles.of("kafka-3", () -> Chart.of(new ReadyKafka3().define(), INFO, ClusterResources::of)),
+                folder.resolve("kafka-3"));
     }
 
     /** A chart with these files. */

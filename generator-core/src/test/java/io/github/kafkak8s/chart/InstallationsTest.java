@@ -24,12 +24,14 @@ class InstallationsTest {
     @ParameterizedTest
     @ValueSource(strings = {"installations.yaml", "once-missing.yaml", "unseen.yaml"})
     void theReadyMadeChartRendersTheirSettings(String file) throws IOException {
-        ChartFolder chart = ChartFolder.of("ready-chart", folder);
+        ChartFolder newest = ChartFolder.of("ready-chart", folder);
+        ChartFolder older = ChartFolder.ofKafka3(folder);
         int said = 0;
         int otherwise = 0;
         int missing = 0;
 
         for (Map<String, Object> installation : installations(file)) {
+            ChartFolder chart = installation.containsKey("kafka-3") ? older : newest;
             HelmRun.Outcome outcome = chart.render("kafka", "kafka", Yaml.write(installation.get("values")));
             assertThat(outcome.refusal()).as("%s", installation.get("name")).isEmpty();
             for (String kind : List.of("said", "otherwise")) {

@@ -2,6 +2,7 @@ package io.github.kafkak8s.chart;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.example.kafka.ReadyKafka3;
 import io.github.kafkak8s.chart.template.Type;
 import io.github.kafkak8s.chart.values.ChartValue;
 import io.github.kafkak8s.check.Check;
@@ -18,6 +19,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -192,6 +194,24 @@ class ParityTest {
 
         System.out.println("parity of switches in " + name + ": " + positions.size() + " positions, " + parity.counts()
                 + "; seed " + SEED);
+        parity.assertParity();
+    }
+
+    /** Kafka's version changes only the pods' files, so the pairs of switches are left to the chart for Kafka 4. */
+    @Test
+    @Tag("thorough")
+    void switchesOfTheChartForKafka3() throws IOException {
+        Parity parity = new Parity(ChartFolder.ofKafka3(folder));
+        Combination defaults = Combination.defaults(new ReadyKafka3().define());
+        Random random = new Random(SEED);
+
+        assertThat(parity.compareWithSchema(defaults)).isTrue();
+        for (Map<String, Object> position : SwitchPositions.single(defaults)) {
+            Combination plain = SwitchPositions.set(defaults, position);
+            assertThat(parity.compareWithSchema(plain)).as("%s", plain).isTrue();
+            parity.compare(SwitchPositions.tuned(plain, random));
+        }
+
         parity.assertParity();
     }
 

@@ -20,10 +20,10 @@ class GoldenTest {
     private static final Refresh REFRESH = new Refresh("golden.refresh", GoldenTest.class);
     private static final String HOW = REFRESH.advice();
 
-    /** The sample of the ready-made chart, and where users find that chart. Older releases refer to its copy in golden/. */
+    /** The sample of the ready-made charts. Older releases refer to the copy of charts/kafka in golden/. */
     private static final String READY = "ready-chart";
 
-    private static final Path PRODUCT = Samples.root().resolve("charts/kafka");
+    private static final Path CHARTS = Samples.root().resolve("charts");
 
     static Stream<Map.Entry<String, KafkaCluster>> samples() {
         return Samples.all().entrySet().stream();
@@ -33,23 +33,14 @@ class GoldenTest {
     @MethodSource("samples")
     void sampleRendersItsGolden(Map.Entry<String, KafkaCluster> sample) throws IOException {
         Path golden = Samples.golden(sample.getKey(), sample.getValue());
+        if (sample.getKey().equals(READY)) {
+            compareReadyMadeCharts();
+        }
         SortedMap<String, String> rendered = render(sample);
-        if (REFRESH.isRequested()) {
-            assertThat(System.getenv("CI"))
-                    .as("refreshing goldens where CI is set")
-                    .isNull();
-            if (sample.getKey().equals(READY)) {
-                rendered = raiseVersion(chart(rendered)) ? render(sample) : rendered;
-                replace(PRODUCT, chart(rendered));
-            }
+        if (isRefreshing()) {
             replace(golden, rendered);
         }
 
-        if (sample.getKey().equals(READY)) {
-            assertThat(UnifiedDiff.of(read(PRODUCT), chart(rendered)))
-                    .as("from %s to its rendering. %s", PRODUCT, HOW)
-                    .isEmpty();
-        }
         String diff = UnifiedDiff.of(read(golden), rendered);
 
         assertThat(diff).as("from %s to its rendering. %s", golden, HOW).isEmpty();
@@ -62,17 +53,30 @@ class GoldenTest {
         return rendered;
     }
 
-    private static SortedMap<String, String> chart(SortedMap<String, String> rendered) {
-        SortedMap<String, String> chart = new TreeMap<>();
-        rendered.subMap("chart/", "chart0").forEach((name, text) -> chart.put(name.substring("chart/".length()), text));
-        return chart;
+    private static boolean isRefreshing() {
+        assertThat(REFRESH.isRequested() && System.getenv("CI") != null)
+                .as("refreshing goldens where CI is set")
+                .isFalse();
+        return REFRESH.isRequested();
     }
 
-    /** Flux and {@code helm dependency} notice a changed chart only by its version. Returns whether it needed a new one. */
-    private static boolean raiseVersion(SortedMap<String, String> chart) throws IOException {
-        SortedMap<String, String> before = read(PRODUCT);
+    private static void compareReadyMadeCharts() throws IOException {
+        SortedMap<String, String> rendered = Samples.readyMadeCharts();
+        if (isRefreshing()) {
+            rendered = raiseVersion(rendered) ? Samples.readyMadeCharts() : rendered;
+            replace(CHARTS, rendered);
+        }
+        assertThat(UnifiedDiff.of(read(CHARTS), rendered))
+                .as("from %s to its rendering. %s", CHARTS, HOW)
+                .isEmpty();
+    }
+
+    /** Flux and {@code helm dependency} notice a changed chart only by its version. Returns whether the charts needed a new one. */
+    private static boolean raiseVersion(SortedMap<String, String> charts) throws IOException {
+        SortedMap<String, String> before = read(CHARTS);
         String version = Samples.version(READY);
-        if (before.equals(chart) || !before.getOrDefault("Chart.yaml", "").contains("\nversion: " + version + "\n")) {
+        if (before.equals(charts)
+                || !before.getOrDefault("kafka/Chart.yaml", "").contains("\nversion: " + version + "\n")) {
             return false;
         }
         int patch = version.lastIndexOf('.') + 1;

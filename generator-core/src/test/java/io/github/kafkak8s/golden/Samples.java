@@ -17,6 +17,7 @@ import com.example.kafka.PaymentsKafka;
 import com.example.kafka.PixyKafka;
 import com.example.kafka.ProductionShop;
 import com.example.kafka.ReadyKafka;
+import com.example.kafka.ReadyKafka3;
 import com.example.kafka.SecuredKafka;
 import com.example.kafka.StockKafka;
 import com.example.kafka.TestCluster;
@@ -32,6 +33,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -74,6 +76,9 @@ public final class Samples {
     /** Definitions of one cluster for several environments, which its page compares. */
     private static final Map<String, List<KafkaClusterDefinition>> ENVIRONMENTS =
             Map.of("topics-as-code", List.of(new DevelopmentShop(), new ProductionShop()));
+
+    /** Charts by description and version, because each takes seconds. */
+    private static final Map<List<Object>, SortedMap<String, String>> MADE = new HashMap<>();
 
     private Samples() {}
 
@@ -133,9 +138,22 @@ public final class Samples {
                 .forEach(definition -> environments.put(definition.environment(), definition.define()));
         folders.put("manifests", Generator.manifests(cluster, same -> Decorations.none(), environments));
         if (CHARTS.contains(sample)) {
-            folders.put("chart", Generator.chart(cluster, ChartInfo.of(version(sample))));
+            folders.put("chart", chart(cluster, version(sample)));
         }
         return folders;
+    }
+
+    /** What the folder charts/ contains, text by path. */
+    static SortedMap<String, String> readyMadeCharts() {
+        SortedMap<String, String> files = new TreeMap<>();
+        Map.of("kafka", new ReadyKafka().define(), "kafka-3", new ReadyKafka3().define())
+                .forEach((folder, cluster) -> chart(cluster, version("ready-chart"))
+                        .forEach((name, text) -> files.put(folder + "/" + name, text)));
+        return files;
+    }
+
+    private static SortedMap<String, String> chart(KafkaCluster cluster, String version) {
+        return MADE.computeIfAbsent(List.of(cluster, version), same -> Generator.chart(cluster, ChartInfo.of(version)));
     }
 
     /** The manifests of all goldens. */

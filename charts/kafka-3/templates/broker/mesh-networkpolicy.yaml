@@ -1,0 +1,87 @@
+{{ include "kafka-k8s.kafka.values" . -}}
+{{- /* NetworkPolicies for a service mesh */}}
+{{- if and .Values.networkPolicy.enabled (ne .Values.serviceMesh "none") }}
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: {{ include "kafka-k8s.kafka.fullname" . }}-broker.mesh
+  namespace: {{ .Release.Namespace | quote }}
+  {{- /* Annotations of all objects */}}
+  {{- if .Values.commonAnnotations }}
+  annotations:
+    {{- include "kafka-k8s.kafka.entries" (list 4 .Values.commonAnnotations) }}
+  {{- end }}
+  labels:
+    {{- include "kafka-k8s.kafka.broker.labels" . | nindent 4 }}
+spec:
+  ingress:
+  -
+    {{- /* Service mesh */}}
+    {{- if ne .Values.serviceMesh "istio-ambient" }}
+    ports:
+    {{- if eq .Values.serviceMesh "istio-sidecar" }}
+    - port: 15020
+      protocol: TCP
+    - port: 15090
+      protocol: TCP
+    {{- end }}
+    {{- if eq .Values.serviceMesh "linkerd" }}
+    - port: 4191
+      protocol: TCP
+    {{- end }}
+    {{- else }}
+    from:
+    - ipBlock:
+        cidr: "169.254.7.127/32"
+    - ipBlock:
+        cidr: fd16:9254:7127:1337:ffff:ffff:ffff:ffff/128
+    {{- end }}
+  {{- /* Service mesh */}}
+  {{- if ne .Values.serviceMesh "istio-sidecar" }}
+  - from:
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/instance: {{ include "kafka-k8s.kafka.fullname" . | quote }}
+          app.kubernetes.io/name: kafka
+    ports:
+    - protocol: TCP
+      {{- if eq .Values.serviceMesh "istio-ambient" }}
+      port: 15008
+      {{- else }}
+      port: 4143
+      {{- end }}
+  - ports:
+    - protocol: TCP
+      {{- if eq .Values.serviceMesh "istio-ambient" }}
+      port: 15008
+      {{- else }}
+      port: 4143
+      {{- end }}
+    {{- /* Peers of the listener client */}}
+    {{- if .Values.listeners.client.peers }}
+    from:
+    {{- with include "kafka-k8s.kafka.withApplications" (list .Values.listeners.client.peers (include "kafka-k8s.kafka.clientNamespaces" . | mustFromJson)) | mustFromJson }}{{ include "kafka-k8s.kafka.yaml" . | nindent 4 }}{{ end }}
+    {{- end }}
+  {{- end }}
+  {{- /* Access from outside, service mesh */}}
+  {{- if and .Values.externalAccess.enabled (ne .Values.serviceMesh "istio-sidecar") }}
+  - ports:
+    - protocol: TCP
+      {{- /* Service mesh */}}
+      {{- if eq .Values.serviceMesh "istio-ambient" }}
+      port: 15008
+      {{- else }}
+      port: 4143
+      {{- end }}
+    {{- /* Peers of the listener external */}}
+    {{- if .Values.externalAccess.peers }}
+    from:
+    {{- include "kafka-k8s.kafka.yaml" .Values.externalAccess.peers | nindent 4 }}
+    {{- end }}
+  {{- end }}
+  podSelector:
+    matchLabels:
+      {{- include "kafka-k8s.kafka.broker.selectorLabels" . | nindent 6 }}
+  policyTypes:
+  - Ingress
+{{- end }}

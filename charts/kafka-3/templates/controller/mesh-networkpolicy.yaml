@@ -1,0 +1,59 @@
+{{ include "kafka-k8s.kafka.values" . -}}
+{{- /* Dedicated controllers, NetworkPolicies for a service mesh */}}
+{{- if and .Values.controller.enabled (and .Values.networkPolicy.enabled (ne .Values.serviceMesh "none")) }}
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: {{ include "kafka-k8s.kafka.fullname" . }}-controller.mesh
+  namespace: {{ .Release.Namespace | quote }}
+  {{- /* Annotations of all objects */}}
+  {{- if .Values.commonAnnotations }}
+  annotations:
+    {{- include "kafka-k8s.kafka.entries" (list 4 .Values.commonAnnotations) }}
+  {{- end }}
+  labels:
+    {{- include "kafka-k8s.kafka.controller.labels" . | nindent 4 }}
+spec:
+  ingress:
+  -
+    {{- /* Service mesh */}}
+    {{- if ne .Values.serviceMesh "istio-ambient" }}
+    ports:
+    {{- if eq .Values.serviceMesh "istio-sidecar" }}
+    - port: 15020
+      protocol: TCP
+    - port: 15090
+      protocol: TCP
+    {{- end }}
+    {{- if eq .Values.serviceMesh "linkerd" }}
+    - port: 4191
+      protocol: TCP
+    {{- end }}
+    {{- else }}
+    from:
+    - ipBlock:
+        cidr: "169.254.7.127/32"
+    - ipBlock:
+        cidr: fd16:9254:7127:1337:ffff:ffff:ffff:ffff/128
+    {{- end }}
+  {{- /* Service mesh */}}
+  {{- if ne .Values.serviceMesh "istio-sidecar" }}
+  - from:
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/instance: {{ include "kafka-k8s.kafka.fullname" . | quote }}
+          app.kubernetes.io/name: kafka
+    ports:
+    - protocol: TCP
+      {{- if eq .Values.serviceMesh "istio-ambient" }}
+      port: 15008
+      {{- else }}
+      port: 4143
+      {{- end }}
+  {{- end }}
+  podSelector:
+    matchLabels:
+      {{- include "kafka-k8s.kafka.controller.selectorLabels" . | nindent 6 }}
+  policyTypes:
+  - Ingress
+{{- end }}

@@ -1,0 +1,64 @@
+{{ include "kafka-k8s.kafka.values" . -}}
+{{- /* Kafbat-ui, NetworkPolicies for a service mesh */}}
+{{- if and .Values.companions.kafbatUi.enabled (and .Values.networkPolicy.enabled (ne .Values.serviceMesh "none")) }}
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: {{ include "kafka-k8s.kafka.fullname" . }}-kafbat-ui.mesh
+  namespace: {{ .Release.Namespace | quote }}
+  {{- /* Annotations of all objects */}}
+  {{- if .Values.commonAnnotations }}
+  annotations:
+    {{- include "kafka-k8s.kafka.entries" (list 4 .Values.commonAnnotations) }}
+  {{- end }}
+  labels:
+    app.kubernetes.io/component: kafbat-ui
+    app.kubernetes.io/instance: {{ include "kafka-k8s.kafka.fullname" . | quote }}
+    app.kubernetes.io/managed-by: {{ .Release.Service }}
+    app.kubernetes.io/name: kafka
+    helm.sh/chart: {{ include "kafka-k8s.kafka.chart" . }}
+    {{- include "kafka-k8s.kafka.entries" (list 4 .Values.commonLabels) }}
+spec:
+  ingress:
+  -
+    {{- /* Service mesh */}}
+    {{- if ne .Values.serviceMesh "istio-ambient" }}
+    ports:
+    {{- if eq .Values.serviceMesh "linkerd" }}
+    - port: 4191
+      protocol: TCP
+    {{- end }}
+    {{- if eq .Values.serviceMesh "istio-sidecar" }}
+    - port: 15020
+      protocol: TCP
+    - port: 15090
+      protocol: TCP
+    {{- end }}
+    {{- else }}
+    from:
+    - ipBlock:
+        cidr: "169.254.7.127/32"
+    - ipBlock:
+        cidr: fd16:9254:7127:1337:ffff:ffff:ffff:ffff/128
+    {{- end }}
+  {{- /* Peers of kafbat-ui, service mesh */}}
+  {{- if and .Values.companions.kafbatUi.peers (ne .Values.serviceMesh "istio-sidecar") }}
+  - from:
+    {{- with .Values.companions.kafbatUi.peers }}{{ include "kafka-k8s.kafka.yaml" . | nindent 4 }}{{ end }}
+    ports:
+    - protocol: TCP
+      {{- /* Service mesh */}}
+      {{- if eq .Values.serviceMesh "istio-ambient" }}
+      port: 15008
+      {{- else }}
+      port: 4143
+      {{- end }}
+  {{- end }}
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/component: kafbat-ui
+      app.kubernetes.io/instance: {{ include "kafka-k8s.kafka.fullname" . | quote }}
+      app.kubernetes.io/name: kafka
+  policyTypes:
+  - Ingress
+{{- end }}
