@@ -144,9 +144,10 @@ final class LoginValues {
     }
 
     static void derived(DerivedRows rows) {
-        for (String name : rows.isValue("externalAccess.protocol")
+        List<String> listeners = rows.isValue("externalAccess.protocol")
                 ? List.of(CLIENT, ExternalAccessSwitch.EXTERNAL)
-                : List.of(CLIENT)) {
+                : List.of(CLIENT);
+        for (String name : listeners) {
             String protocol = rows.include("protocol", "(list $ \"" + name + "\")");
             rows.add(
                     protocol,
@@ -166,7 +167,8 @@ final class LoginValues {
                 plain + "env",
                 "PLAIN users",
                 Type.TREES,
-                Use.FALLBACK,
+                // With a single listener, its JAAS entry is the same condition.
+                listeners.size() > 1 ? Use.FALLBACK : Use.CONTENT,
                 layout -> Yaml.tree(Environments.of(PlainLogins.variables(layout.brokers()))));
         rows.add(
                 plain + "script",
@@ -176,7 +178,7 @@ final class LoginValues {
                 layout -> LoginScript.plainVariables(PlainLogins.listeners(layout.brokers()))
                         .lines()
                         .toList());
-        for (String name : List.of(CLIENT, ExternalAccessSwitch.EXTERNAL)) {
+        for (String name : listeners) {
             rows.add(
                     plain + name,
                     "PLAIN users",
