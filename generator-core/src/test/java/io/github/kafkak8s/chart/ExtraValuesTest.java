@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -97,6 +98,15 @@ class ExtraValuesTest {
             """)
     void valuesHaveTheirEffect(String values, String text) throws IOException {
         assertThat(render(values).yaml()).contains(text);
+    }
+
+    @Test
+    @Tag("thorough")
+    void theBootstrapServiceCannotTakeANameOfTheDescription() throws IOException {
+        assertThat(ChartFolder.of("unity-pixy", folder)
+                        .render("a", "a", "service: {name: kafka}")
+                        .refusal())
+                .contains("service.name: kafka is the name of a headless Service");
     }
 
     @Test

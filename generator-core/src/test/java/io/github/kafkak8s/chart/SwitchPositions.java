@@ -126,6 +126,9 @@ final class SwitchPositions {
                         .forEach(other -> few.add(together(List.of(one, other))));
             }
         }
+        // Companions need a password, so the chart refuses them next to client certificates.
+        few.removeIf(position -> "SSL".equals(position.get("listeners.client.protocol"))
+                && position.keySet().stream().anyMatch(key -> key.startsWith("companions.")));
         positions.addAll(Thorough.some(few));
         for (int turn : List.of(0, 1, 2)) {
             positions.add(together(

@@ -4,6 +4,12 @@
 [% if helm.isValue("service.name") %]
 {{- if regexMatch (include "[= prefix =].fullname" . | printf "^%s-(.*-headless|(bootstrap|broker.*-[0-9]+)-[a-z0-9]+[% for companion in cluster.companions() %]|[= companion.name() =][% endfor %])$") .Values.service.name }}
 service.name: {{ .Values.service.name }} is reserved for another Service of this chart. Use a different name
+[% for pods in layout.podSets() %]
+[% if pods.isServiceNamed() %]
+{{- else if eq .Values.service.name "[= pods.service() =]" }}
+service.name: {{ .Values.service.name }} is the name of a headless Service of this chart. Use a different name
+[% endif %]
+[% endfor %]
 {{- end }}
 [% endif %]
 {{- if and (gt (len .Values.ipFamilies) 1) (not (hasSuffix "DualStack" .Values.ipFamilyPolicy)) }}
