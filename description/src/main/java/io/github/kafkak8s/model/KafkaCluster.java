@@ -1,9 +1,11 @@
 package io.github.kafkak8s.model;
 
+import io.github.kafkak8s.model.broker.Settings;
 import io.github.kafkak8s.model.companion.Companion;
 import io.github.kafkak8s.model.companion.Monitoring;
 import io.github.kafkak8s.model.listener.Listener;
 import io.github.kafkak8s.model.listener.Security;
+import io.github.kafkak8s.model.network.NetworkPeer;
 import io.github.kafkak8s.model.network.Networking;
 import io.github.kafkak8s.model.provisioning.ClusterUse;
 import io.github.kafkak8s.model.provisioning.Provisioning;
@@ -149,9 +151,29 @@ public record KafkaCluster(
         return Copy.with(this, KafkaCluster::coordination, coordination);
     }
 
-    /** Sets the brokers. Default: {@code Brokers.of(3)}. */
+    /**
+     * Changes the dedicated controllers, and keeps their other options, for example {@code controllers(c -> c.memory(Size.gibibytes(2)))}. The
+     * description must already have {@link KRaft#dedicated} controllers.
+     */
+    public KafkaCluster controllers(UnaryOperator<KRaft.Dedicated> change) {
+        if (coordination instanceof KRaft.Migration migration) {
+            return coordination(migration.with(change.apply(migration.to())));
+        }
+        if (coordination instanceof KRaft.Dedicated controllers) {
+            return coordination(change.apply(controllers));
+        }
+        throw new IllegalArgumentException("controllers(…): the description has no dedicated controllers."
+                + " Add coordination(KRaft.dedicated(3)) first, or change the brokers instead.");
+    }
+
+    /** Replaces the brokers, with all their options. Default: {@code Brokers.of(3)}. */
     public KafkaCluster brokers(Brokers brokers) {
         return Copy.with(this, KafkaCluster::brokers, brokers);
+    }
+
+    /** Changes the brokers, and keeps their other options, for example {@code brokers(b -> b.memory(Size.gibibytes(12)))}. */
+    public KafkaCluster brokers(UnaryOperator<Brokers> change) {
+        return brokers(change.apply(brokers));
     }
 
     /**
@@ -168,6 +190,16 @@ public record KafkaCluster(
      */
     public KafkaCluster brokerPool(String name, Brokers brokers) {
         return brokerPools(Copy.plus(brokerPools, new BrokerPool(name, brokers)));
+    }
+
+    /** Changes the brokers of one pool, for example {@code brokerPool("hot", b -> b.count(4))}. The description must already have the pool. */
+    public KafkaCluster brokerPool(String name, UnaryOperator<Brokers> change) {
+        return brokerPools(Copy.changing(
+                brokerPools,
+                "broker pool",
+                BrokerPool::name,
+                name,
+                pool -> new BrokerPool(name, change.apply(pool.brokers()))));
     }
 
     /** Replaces all broker pools. To add a single pool, use {@link #brokerPool}. */
@@ -234,6 +266,39 @@ public record KafkaCluster(
      */
     public KafkaCluster listeners(Listener... listeners) {
         return Copy.with(this, KafkaCluster::listeners, Arrays.asList(listeners));
+    }
+
+    /**
+     * Adds listeners, and keeps those that the description already has. This includes the default listener {@code client}. Its protocol depends
+     * on the certificates, so call {@link #security} first.
+     */
+    public KafkaCluster addListeners(Listener... listeners) {
+        return Copy.with(this, KafkaCluster::listeners, Copy.plusAll(listenersOrDefault(), listeners));
+    }
+
+    /**
+     * Changes one listener, for example {@code listener("public", l -> l.access(Access.loadBalancers("staging.example.com")))}. To change the
+     * default listener {@code client}, call {@link #security} first, because its protocol depends on the certificates.
+     */
+    public KafkaCluster listener(String name, UnaryOperator<Listener> change) {
+        return Copy.with(
+                this,
+                KafkaCluster::listeners,
+                Copy.changing(listenersOrDefault(), "listener", Listener::name, name, change));
+    }
+
+    /** Returns the listeners of the description, or the default listener {@code client} if it has none. */
+    public List<Listener> listenersOrDefault() {
+        if (!listeners.isEmpty()) {
+            return listeners;
+        }
+        boolean hasLogins =
+                security.certificates().isPresent() && security.step().isEmpty();
+        Listener standard = hasLogins ? Listener.scram("client", 9092) : Listener.plaintext("client", 9092);
+        return List.of(networking
+                .defaultPeers()
+                .map(peers -> standard.peers(peers.toArray(NetworkPeer[]::new)))
+                .orElse(standard));
     }
 
     /** Changes the security options, for example {@code security(s -> s.certificates(Certificates.issuedBy("kafka-ca")))}. */

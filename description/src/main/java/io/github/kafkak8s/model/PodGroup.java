@@ -13,6 +13,7 @@ import io.github.kafkak8s.model.pod.PodVolume;
 import io.github.kafkak8s.model.pod.Resources;
 import io.github.kafkak8s.model.storage.ClaimRetention;
 import io.github.kafkak8s.model.storage.Storage;
+import io.github.kafkak8s.model.unit.Cpu;
 import io.github.kafkak8s.model.unit.Size;
 import io.github.kafkak8s.records.Copy;
 import java.time.Duration;
@@ -78,6 +79,16 @@ public sealed interface PodGroup<G extends PodGroup<G>> extends Extensible<G>
     /** Sets the CPU and memory of the main container. Default: 1 core and 2 GiB for brokers, and half of that for other pods. */
     default G resources(Resources resources) {
         return pods(Copy.with(pods(), PodSettings::resources, resources));
+    }
+
+    /** Sets only the CPU request of the main container. */
+    default G cpu(Cpu cpu) {
+        return resources(pods().resources().cpu(cpu));
+    }
+
+    /** Sets only the memory of the main container. */
+    default G memory(Size memory) {
+        return resources(pods().resources().memory(memory));
     }
 
     /**

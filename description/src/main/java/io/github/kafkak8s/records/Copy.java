@@ -5,6 +5,7 @@ import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -15,6 +16,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /** Creates modified copies of immutable records and collections. */
 public final class Copy {
@@ -98,6 +100,38 @@ public final class Copy {
     public static <T> List<T> plus(List<T> original, T element) {
         List<T> copy = new ArrayList<>(original);
         copy.add(element);
+        return copy;
+    }
+
+    /** Returns a copy of a list with several elements appended. */
+    public static <T> List<T> plusAll(List<T> original, T[] elements) {
+        List<T> copy = new ArrayList<>(original);
+        copy.addAll(Arrays.asList(elements));
+        return copy;
+    }
+
+    /**
+     * Returns a copy of a list in which the element with this name is changed.
+     *
+     * @param noun what the elements are, for the error message
+     * @throws IllegalArgumentException if no element has the name
+     */
+    public static <T> List<T> changing(
+            List<T> original, String noun, Function<T, String> nameOf, String name, UnaryOperator<T> change) {
+        Objects.requireNonNull(name, () -> "the name of the " + noun + " is null");
+        List<String> names = original.stream().map(nameOf).toList();
+        if (!names.contains(name)) {
+            String question = Spelling.didYouMean(name, names.stream());
+            throw new IllegalArgumentException("the description has no " + noun + " " + Spelling.literal(name) + "."
+                    + (question.isEmpty() ? " Correct the name, or add the " + noun + " first." : question));
+        }
+        List<T> copy = new ArrayList<>(original);
+        int index = names.indexOf(name);
+        copy.set(
+                index,
+                Objects.requireNonNull(
+                        change.apply(copy.get(index)),
+                        () -> "the change of the " + noun + " " + name + " returned null"));
         return copy;
     }
 

@@ -5,7 +5,11 @@ import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Constants of enums as Kubernetes and Kafka spell them, and values as messages spell them. */
 public final class Spelling {
@@ -13,6 +17,8 @@ public final class Spelling {
 
     private static final List<ChronoUnit> UNITS =
             List.of(ChronoUnit.DAYS, ChronoUnit.HOURS, ChronoUnit.MINUTES, ChronoUnit.SECONDS, ChronoUnit.MILLIS);
+
+    private static final int MOST_EDITS = 3;
 
     private Spelling() {}
 
@@ -45,6 +51,36 @@ public final class Spelling {
             }
         }
         return count(nanos, "nanosecond");
+    }
+
+    /** The name that differs from a wrong name in the fewest characters, if one differs in at most {@code most}. */
+    public static Optional<String> nearest(String wrong, Stream<String> names, int most) {
+        return names.filter(name -> Math.abs(name.length() - wrong.length()) <= most)
+                .map(name -> Map.entry(name, edits(wrong, name)))
+                .filter(entry -> entry.getValue() <= most)
+                .min(Map.Entry.<String, Integer>comparingByValue().thenComparing(Map.Entry.comparingByKey()))
+                .map(Map.Entry::getKey);
+    }
+
+    /** The question for the name that somebody probably meant, with a blank before it. Empty if no name is similar. */
+    public static String didYouMean(String wrong, Stream<String> names) {
+        return nearest(wrong, names, Math.min(MOST_EDITS, 1 + wrong.length() / 4))
+                .map(name -> " Did you mean " + literal(name) + "?")
+                .orElse("");
+    }
+
+    /** The Levenshtein distance. */
+    private static int edits(String from, String to) {
+        int[] row = IntStream.rangeClosed(0, to.length()).toArray();
+        for (int i = 1; i <= from.length(); i++) {
+            int diagonal = row[0]++;
+            for (int j = 1; j < row.length; j++) {
+                int replaced = diagonal + (from.charAt(i - 1) == to.charAt(j - 1) ? 0 : 1);
+                diagonal = row[j];
+                row[j] = Math.min(replaced, Math.min(row[j], row[j - 1]) + 1);
+            }
+        }
+        return row[to.length()];
     }
 
     /** A text as a string literal, for Java code that a message advises. */

@@ -10,7 +10,6 @@ import io.github.kafkak8s.model.listener.Certificates;
 import io.github.kafkak8s.model.listener.Inherited;
 import io.github.kafkak8s.model.listener.Listener;
 import io.github.kafkak8s.model.listener.SecurityProtocol;
-import io.github.kafkak8s.model.network.NetworkPeer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -110,23 +109,13 @@ public final class Layout {
 
     /** Where clients connect: as described, else one listener that asks for a login if the cluster has certificates. */
     public List<Listener> clientListeners() {
-        boolean login = hasCertificates() && cluster.security().step().isEmpty();
-        List<Listener> listeners = cluster.listeners().isEmpty()
-                ? List.of(peers(login ? Listener.scram("client", 9092) : Listener.plaintext("client", 9092)))
-                : cluster.listeners();
+        List<Listener> listeners = cluster.listenersOrDefault();
         // Clients of a bootstrap service that is published come from anywhere.
         return cluster.networking().isBootstrapOutside()
                 ? listeners.stream()
                         .map(listener -> listener.allowed().isEmpty() ? listener.anyPeer() : listener)
                         .toList()
                 : listeners;
-    }
-
-    private Listener peers(Listener standard) {
-        return cluster.networking()
-                .defaultPeers()
-                .map(peers -> standard.peers(peers.toArray(NetworkPeer[]::new)))
-                .orElse(standard);
     }
 
     /** How brokers connect to each other: several while a cluster gets TLS, the one in use first. */

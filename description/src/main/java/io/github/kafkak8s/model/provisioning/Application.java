@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * An application is a Kafka client that runs in Kubernetes. Each application gets a Secret named
@@ -128,9 +129,19 @@ public record Application(
         return with(Use.CONSUMES, topics);
     }
 
+    /** Adds topics that the application may consume from, and keeps the others. */
+    public Application alsoConsumes(String... topics) {
+        return plus(Use.CONSUMES, topics);
+    }
+
     /** Replaces the list of topics that the application may produce to. The Job creates {@code Write} and {@code Describe} ACLs for these topics. */
     public Application produces(String... topics) {
         return with(Use.PRODUCES, topics);
+    }
+
+    /** Adds topics that the application may produce to, and keeps the others. */
+    public Application alsoProduces(String... topics) {
+        return plus(Use.PRODUCES, topics);
     }
 
     /**
@@ -142,12 +153,22 @@ public record Application(
         return with(Use.DESCRIBES, names);
     }
 
+    /** Adds names that the application may describe, and keeps the others. */
+    public Application alsoDescribes(String... names) {
+        return plus(Use.DESCRIBES, names);
+    }
+
     /**
      * Replaces the list of topics to which the application has full access, including creating and deleting them. Use this option for the internal
      * topics of Kafka Streams and Kafka Connect. For example, {@code application.id=billing} needs {@code owns("billing-*")}.
      */
     public Application owns(String... topics) {
         return with(Use.OWNS, topics);
+    }
+
+    /** Adds topics that the application owns, and keeps the others. */
+    public Application alsoOwns(String... topics) {
+        return plus(Use.OWNS, topics);
     }
 
     /**
@@ -158,12 +179,22 @@ public record Application(
         return with(Use.GROUPS, groups);
     }
 
+    /** Adds consumer groups that the application may use, and keeps the others, including its default group. */
+    public Application addGroups(String... groups) {
+        return plus(Use.GROUPS, groups);
+    }
+
     /**
      * Replaces the values of {@code transactional.id} that the application's producers may use. Exactly-once processing requires this
      * option.
      */
     public Application transactionalIds(String... ids) {
         return with(Use.TRANSACTIONAL_IDS, ids);
+    }
+
+    /** Adds values of {@code transactional.id}, and keeps the others. */
+    public Application addTransactionalIds(String... ids) {
+        return plus(Use.TRANSACTIONAL_IDS, ids);
     }
 
     /**
@@ -265,6 +296,10 @@ public record Application(
      */
     public Application oauthClient(OAuthClient client) {
         return Copy.withPresent(this, Application::oauthClient, client);
+    }
+
+    private Application plus(Use use, String... names) {
+        return with(use, Stream.concat(uses(use).stream(), Stream.of(names)).toArray(String[]::new));
     }
 
     private Application with(Use use, String... names) {

@@ -3,6 +3,7 @@ package io.github.kafkak8s.model.provisioning;
 import io.github.kafkak8s.model.KafkaCluster;
 import io.github.kafkak8s.model.companion.Companion;
 import io.github.kafkak8s.model.companion.Monitoring;
+import io.github.kafkak8s.records.Copy;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -41,12 +42,45 @@ public interface ClusterUse {
         return provisioning(to -> to.topics(topics));
     }
 
+    /** Adds topics, and keeps those that the description already has. */
+    default KafkaCluster addTopics(Topic... topics) {
+        return provisioning(to -> Copy.with(to, Provisioning::topics, Copy.plusAll(to.topics(), topics)));
+    }
+
+    /** Changes one topic, for example {@code topic("orders", t -> t.partitions(24))}. The description must already have the topic. */
+    default KafkaCluster topic(String name, UnaryOperator<Topic> change) {
+        return provisioning(to ->
+                Copy.with(to, Provisioning::topics, Copy.changing(to.topics(), "topic", Topic::name, name, change)));
+    }
+
     /**
      * Replaces the list of applications that use the cluster. The Job that manages the topics also creates the applications' users, ACLs and
      * Secrets.
      */
     default KafkaCluster applications(Application... applications) {
         return provisioning(to -> to.applications(applications));
+    }
+
+    /** Adds applications, and keeps those that the description already has. */
+    default KafkaCluster addApplications(Application... applications) {
+        return provisioning(
+                to -> Copy.with(to, Provisioning::applications, Copy.plusAll(to.applications(), applications)));
+    }
+
+    /**
+     * Changes one application, for example {@code application("billing", a -> a.alsoConsumes("refunds"))}. The description must already have
+     * the application.
+     */
+    default KafkaCluster application(String name, UnaryOperator<Application> change) {
+        return provisioning(to -> Copy.with(
+                to,
+                Provisioning::applications,
+                Copy.changing(to.applications(), "application", Application::name, name, change)));
+    }
+
+    /** Adds companions, and keeps those that the description already has. */
+    default KafkaCluster addCompanions(Companion<?>... companions) {
+        return companions(Copy.plusAll(companions(), companions));
     }
 
     /**

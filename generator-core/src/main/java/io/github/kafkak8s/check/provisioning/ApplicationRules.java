@@ -294,7 +294,8 @@ public final class ApplicationRules {
             return "\"" + topic
                     + "\" is marked as deleted. Stop using the topic here, or remove deleted() from the topic.";
         }
-        return "\"" + topic + "\" is not a topic in the description. Add Topic.named(" + Spelling.literal(topic)
-                + ") to topics, or correct the name.";
+        return "\"" + topic + "\" is not a topic in the description."
+                + Spelling.didYouMean(topic, described(provisioning).stream()) + " Add Topic.named("
+                + Spelling.literal(topic) + ") to topics, or correct the name.";
     }
 }

@@ -1,11 +1,11 @@
 package io.github.kafkak8s.check.settings;
 
-import com.github.difflib.DiffUtils;
 import io.github.kafkak8s.config.versions.VersionTable;
 import io.github.kafkak8s.layout.Endpoint;
 import io.github.kafkak8s.model.KafkaCluster;
 import io.github.kafkak8s.model.KafkaVersion;
 import io.github.kafkak8s.model.ZooKeeper;
+import io.github.kafkak8s.records.Spelling;
 import java.math.BigDecimal;
 import java.util.Collection;
 import java.util.List;
@@ -158,21 +158,7 @@ public final class BrokerKeys {
     }
 
     static Optional<String> nearest(String wrong, Stream<String> keys) {
-        int most = Math.max(3, wrong.length() / 3);
-        // A diff is slow for long texts, so keys of a very different length are skipped first.
-        return keys.filter(key -> Math.abs(key.length() - wrong.length()) <= most)
-                .map(key -> Map.entry(key, edits(wrong, key)))
-                .filter(entry -> entry.getValue() <= most)
-                .min(Map.Entry.<String, Integer>comparingByValue().thenComparing(Map.Entry.comparingByKey()))
-                .map(Map.Entry::getKey);
-    }
-
-    /** How many characters differ between two keys. */
-    private static int edits(String wrong, String right) {
-        return DiffUtils.diff(List.of(wrong.split("")), List.of(right.split(""))).getDeltas().stream()
-                .mapToInt(delta ->
-                        Math.max(delta.getSource().size(), delta.getTarget().size()))
-                .sum();
+        return Spelling.nearest(wrong, keys, Math.max(3, wrong.length() / 3));
     }
 
     private static BrokerKeys of(String line) {

@@ -54,7 +54,7 @@ class ApplicationRulesTest {
                 arguments(
                         SECURED.applications(Application.named("billing").consumes("order")),
                         "applications[billing].consumes: \"order\" is not a topic in the description."
-                                + " Add Topic.named(\"order\") to topics, or correct the name."),
+                                + " Did you mean \"orders\"? Add Topic.named(\"order\") to topics, or correct the name."),
                 arguments(
                         SECURED.topics(Topic.named("orders").deleted()).applications(BILLING),
                         "applications[billing].consumes: \"orders\" is marked as deleted."
