@@ -11,6 +11,7 @@ import io.github.kafkak8s.check.InvalidClusterException;
 import io.github.kafkak8s.check.Problem;
 import io.github.kafkak8s.decorate.DecoratedResources;
 import io.github.kafkak8s.decorate.Decorations;
+import io.github.kafkak8s.layout.NewClusterFiles;
 import io.github.kafkak8s.manifests.Manifests;
 import io.github.kafkak8s.model.KafkaCluster;
 import io.github.kafkak8s.rewrite.RegistryMirror;
@@ -20,7 +21,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.function.Function;
 
-/** Generates manifests and charts from a description, for programs that do not use the Maven plugin. */
+/** Renders the manifests and the chart of a description as texts. To maintain an output folder, use {@code KafkaProject} instead. */
 public final class Generator {
     private Generator() {}
 
@@ -43,7 +44,16 @@ public final class Generator {
      */
     public static SortedMap<String, String> manifests(
             KafkaCluster cluster, Function<KafkaCluster, Decorations> decorations) {
-        return manifests(cluster, decorations, Collections.emptySortedMap());
+        return keepingVersions(cluster, kept -> manifests(kept, decorations, Collections.emptySortedMap()));
+    }
+
+    private static SortedMap<String, String> keepingVersions(
+            KafkaCluster cluster, Function<KafkaCluster, SortedMap<String, String>> render) {
+        SortedMap<String, String> files = render.apply(cluster);
+        return new NewClusterFiles(files, running -> {
+            KafkaCluster kept = RunningVersions.of(running).keptBy(cluster);
+            return kept.equals(cluster) ? files : render.apply(kept);
+        });
     }
 
     /**
@@ -88,7 +98,7 @@ public final class Generator {
     public static SortedMap<String, String> manifests(
             KafkaCluster cluster, Map<String, String> running, Function<KafkaCluster, Decorations> decorations) {
         KafkaCluster same = RunningVersions.of(running).keptBy(cluster);
-        return ClaimTemplates.kept(running, manifests(same, decorations));
+        return ClaimTemplates.kept(running, manifests(same, decorations, Collections.emptySortedMap()));
     }
 
     /**
@@ -111,6 +121,11 @@ public final class Generator {
      *     problems
      */
     public static SortedMap<String, String> chart(
+            KafkaCluster cluster, ChartInfo info, Function<KafkaCluster, Decorations> decorations) {
+        return keepingVersions(cluster, kept -> discover(kept, info, decorations));
+    }
+
+    private static SortedMap<String, String> discover(
             KafkaCluster cluster, ChartInfo info, Function<KafkaCluster, Decorations> decorations) {
         refuseProblems(cluster, decorations);
         DecoratedResources resources = new DecoratedResources(decorations);

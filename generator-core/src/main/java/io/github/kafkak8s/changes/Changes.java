@@ -21,6 +21,7 @@ import io.github.kafkak8s.changes.running.RunningCluster;
 import io.github.kafkak8s.changes.settings.ApplicationMoves;
 import io.github.kafkak8s.changes.settings.SettingChanges;
 import io.github.kafkak8s.changes.settings.TopicChanges;
+import io.github.kafkak8s.layout.NewClusterFiles;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -69,6 +70,7 @@ public record Changes(List<Refusal> refusals, List<Refusal> accepted, List<Findi
      * @param rendered the new one, from {@link io.github.kafkak8s.Generator#manifests}
      */
     public static Changes between(Map<String, String> committed, Map<String, String> rendered) {
+        NewClusterFiles.keepVersions(rendered, () -> committed);
         Findings findings = new Findings();
         List<String> merged = MergeSides.files(committed);
         if (!merged.isEmpty()) {

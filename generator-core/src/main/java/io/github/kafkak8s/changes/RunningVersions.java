@@ -72,14 +72,17 @@ public record RunningVersions(Optional<KafkaVersion> kafka, Optional<String> zoo
         return matcher.find() ? Optional.of(matcher.group(1)) : Optional.empty();
     }
 
-    /** The description with these versions where it names none. */
+    /** The description with these versions where it names none. If they are the defaults, it stays equal, and so keeps its cached chart. */
     public KafkaCluster keptBy(KafkaCluster cluster) {
-        KafkaCluster kept = kafka.filter(running -> cluster.namedVersion().isEmpty())
+        KafkaCluster kept = kafka.filter(
+                        running -> cluster.namedVersion().isEmpty() && !running.equals(cluster.version()))
                 .map(cluster::version)
                 .orElse(cluster)
                 .companions(this::withRunningPixy);
         return zooKeeper
-                .flatMap(running -> byDefault(cluster).map(servers -> withTag(kept, servers, running)))
+                .flatMap(running -> byDefault(cluster)
+                        .filter(servers -> !servers.image().parts().tag().equals(running))
+                        .map(servers -> withTag(kept, servers, running)))
                 .orElse(kept);
     }
 

@@ -1,5 +1,6 @@
 package io.github.kafkak8s.output;
 
+import io.github.kafkak8s.layout.NewClusterFiles;
 import io.github.kafkak8s.layout.RenderedFormat;
 import io.github.kafkak8s.layout.Sha256;
 import io.github.kafkak8s.model.KafkaCluster;
@@ -65,6 +66,7 @@ public final class OutputFolder {
      * @throws OutputException if a file was edited by hand, the folder is {@link #reserved}, or it cannot be written
      */
     public Outcome write(KafkaCluster cluster, SortedMap<String, String> files, boolean overwrite) {
+        NewClusterFiles.keepVersions(files, this::committed);
         return locked("write", () -> {
             if (!overwrite) {
                 // Again, under the lock: modules may be built at the same time.
@@ -231,6 +233,7 @@ public final class OutputFolder {
      * @throws OutputException if the folder cannot be read, or its inventory is damaged
      */
     public String diff(KafkaCluster cluster, SortedMap<String, String> files) {
+        NewClusterFiles.keepVersions(files, this::committed);
         SortedMap<String, String> rendered = withInventory(cluster, writtenBy(), files);
         SortedMap<String, String> present = locked("read", () -> texts(union(hashes().keySet(), rendered.keySet())));
         String inventory = present.getOrDefault(Inventory.FILE, "");
