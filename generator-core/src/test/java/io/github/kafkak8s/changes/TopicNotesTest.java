@@ -222,7 +222,7 @@ class TopicNotesTest {
         KafkaCluster before = CLUSTER.topics(ORDERS);
 
         assertThat(notes(before.applications(billing), before))
-                .containsExactly("applications[billing]: loses its user, its ACLs and its Secret. Stop the application"
+                .containsExactly("applications[billing]: loses its user and its ACLs. Stop the application"
                         + " first. If you are renaming it, keep both names in the description for now.");
         assertThat(notes(CLUSTER.applications(billing.consumes("x").owns("x")), CLUSTER))
                 .containsExactly(

@@ -14,7 +14,7 @@ public enum Effect {
     RECREATION,
     /** Replicas move between brokers, or should. */
     DATA_MOVE,
-    /** There is no way back: records, partitions or older metadata are gone. */
+    /** Afterwards, a client can be cut off, or records, partitions or older metadata can be gone. */
     ONE_WAY,
     /** It would lose records, stop the cluster for good, or cut off clients. */
     REFUSED;

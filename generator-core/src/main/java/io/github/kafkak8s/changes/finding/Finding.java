@@ -38,9 +38,14 @@ public record Finding(Effect effect, Time time, String text, List<String> comman
         return time == Time.FIRST || time == Time.APPLYING;
     }
 
+    /** Whether it is a step that is rarely needed, and harmless otherwise. */
+    public boolean isRare() {
+        return text.startsWith(IF_APPLIED_BEFORE);
+    }
+
     /** Whether a log must make it stand out. */
     public boolean isWarning() {
-        return effect == Effect.ONE_WAY || (isRemedy() && !text.startsWith(IF_APPLIED_BEFORE));
+        return effect == Effect.ONE_WAY || (isRemedy() && !isRare());
     }
 
     /** For a log: each command on a line of its own. */

@@ -120,7 +120,7 @@ record ClientChanges(RunningCluster before, RunningSet was, RunningCluster after
                             .orElse("Keep the listener's previous peers."));
         } else if (!lost.get(false).isEmpty()) {
             findings.first(
-                    Effect.DYNAMIC,
+                    Effect.ONE_WAY,
                     is.name() + ", port " + listener + ": clients " + words(lost.get(false))
                             + " may be cut off. Check that only " + now + " need to connect.");
         } else if (!admitted.everyone() && now.everyone()) {
@@ -146,7 +146,7 @@ record ClientChanges(RunningCluster before, RunningSet was, RunningCluster after
                         .noneMatch(pod -> earlier.get(pod).equals(now.get(pod)));
         if (other.equals(INSIDE) || !isOther) {
             findings.first(
-                    Effect.ROLLING_RESTART,
+                    Effect.ONE_WAY,
                     is.name() + ", listener " + listener + ": brokers advertise " + address + " instead of " + other
                             + ". Check that all clients can reach the new addresses.");
         } else {

@@ -56,7 +56,7 @@ final class EgressChanges {
                             + " Check that the destinations include the servers of your plugins and added containers.");
         } else if (was) {
             findings.first(
-                    Effect.DYNAMIC,
+                    Effect.ONE_WAY,
                     "networking.egress: the NetworkPolicies no longer allow outgoing connections."
                             + " If the namespace denies egress, allow them with your own policy first, or the cluster stops.");
         }

@@ -131,7 +131,7 @@ public final class ListenerChanges {
     private static void rights(RunningSet was, RunningSet is, Findings findings) {
         if (!restricts(was) && restricts(is)) {
             findings.note(
-                    Effect.ROLLING_RESTART,
+                    Effect.ONE_WAY,
                     "ACLs now apply to all clients, so clients without an ACL lose all access."
                             + " On a listener without authentication, clients are User:ANONYMOUS. "
                             + (hasAcls(was)
@@ -151,8 +151,7 @@ public final class ListenerChanges {
         users.removeAll(superUsers(is));
         if (restricts(was) && restricts(is) && !users.isEmpty()) {
             findings.note(
-                    Effect.ROLLING_RESTART,
-                    "ACLs now restrict these former super users: " + String.join(", ", users) + ".");
+                    Effect.ONE_WAY, "ACLs now restrict these former super users: " + String.join(", ", users) + ".");
         }
     }
 
@@ -219,7 +218,7 @@ public final class ListenerChanges {
                 .filter(listener -> earlier.clients().containsKey(listener))
                 .filter(listener -> hasOwnUsers(was, listener) != hasOwnUsers(is, listener))
                 .forEach(listener -> findings.first(
-                        Effect.ROLLING_RESTART,
+                        Effect.ONE_WAY,
                         is.name() + ", listener " + listener
                                 + ": clients now need certificates from a different CA, and their"
                                 + " user names change. Update the ACLs to the new names."));
@@ -238,7 +237,7 @@ public final class ListenerChanges {
                 .collect(Collectors.joining(", "));
         if (!certificates.isEmpty()) {
             findings.note(
-                    Effect.DYNAMIC,
+                    Effect.ONE_WAY,
                     certificates
                             + ": the certificate issuer changes. Clients that trust only the old issuer can no longer connect.");
         }
@@ -246,14 +245,14 @@ public final class ListenerChanges {
                 changed(before, after, "TLSRoute", ListenerChanges::gateways).collect(Collectors.joining(", "));
         if (!routes.isEmpty()) {
             findings.note(
-                    Effect.DYNAMIC,
+                    Effect.ONE_WAY,
                     "TLSRoutes " + routes
                             + ": now belong to a different Gateway. Point their DNS names to that Gateway.");
         }
         if (before.objects().ofKind("TLSRoute").findAny().isPresent()
                 && after.objects().ofKind("TLSRoute").findAny().isEmpty()) {
             findings.note(
-                    Effect.DYNAMIC,
+                    Effect.ONE_WAY,
                     "The TLSRoutes leave the manifests. When they are deleted, clients can no longer connect through the Gateway.");
         }
         String services = changed(before, after, "Service", spec -> spec.at("loadBalancerSourceRanges"))

@@ -30,7 +30,7 @@ final class LoginChanges {
                         && is.settings().containsKey(prefix + "expected.issuer");
                 TOKENS.forEach((key, effect) -> {
                     if (hasTokens && !was.setting(prefix + key).equals(is.setting(prefix + key))) {
-                        findings.note(Effect.ROLLING_RESTART, start + effect);
+                        findings.note(Effect.ONE_WAY, start + effect);
                     }
                 });
             }
@@ -44,7 +44,7 @@ final class LoginChanges {
         String now = CertificateNames.secret(is, listener);
         if (isOwn && !CertificateNames.secret(was, listener).equals(now)) {
             findings.note(
-                    Effect.ROLLING_RESTART,
+                    Effect.ONE_WAY,
                     start + "now shows the certificate in the Secret " + now
                             + ". Clients that do not trust its CA cannot connect.");
         }

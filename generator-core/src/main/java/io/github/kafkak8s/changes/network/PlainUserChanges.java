@@ -52,7 +52,7 @@ final class PlainUserChanges {
                     "Keep these users in plainUsers(…) until no client uses them."));
         } else if (!now.entrySet().containsAll(earlier.entrySet())) {
             findings.first(
-                    Effect.ROLLING_RESTART,
+                    Effect.ONE_WAY,
                     set + ", listener " + listener + ": the PLAIN users now come from a different Secret or key."
                             + " Check that all users and their passwords are there.");
         }

@@ -37,7 +37,7 @@ record ServiceFields(RunningCluster before, RunningCluster after, Findings findi
                 .filter(this::losesTunnel)
                 .findFirst()
                 .ifPresent(policy -> findings.first(
-                        Effect.DYNAMIC,
+                        Effect.ONE_WAY,
                         "networking.mesh: the NetworkPolicies no longer allow port " + tunnel(policy)
                                 + ", at which pods in the previous service mesh receive all connections."
                                 + " Remove the pods from that mesh before you apply, or the cluster stops."));
@@ -71,13 +71,12 @@ record ServiceFields(RunningCluster before, RunningCluster after, Findings findi
                 .toList();
         if (!services.isEmpty()) {
             List<String> names = services.stream().map(Part::name).toList();
+            boolean hasBalancers = services.stream().anyMatch(ServiceFields::isBalancer);
             findings.first(
-                    Effect.RECREATION,
+                    hasBalancers ? Effect.ONE_WAY : Effect.RECREATION,
                     "Service " + String.join(", ", names) + ": " + text
                             + " Until then, clients cannot connect through them."
-                            + (services.stream().anyMatch(ServiceFields::isBalancer)
-                                    ? " New load balancers may get other IP addresses."
-                                    : ""),
+                            + (hasBalancers ? " New load balancers may get other IP addresses." : ""),
                     "kubectl delete service " + String.join(" ", names) + " -n " + before.namespace());
         }
     }
@@ -107,13 +106,13 @@ record ServiceFields(RunningCluster before, RunningCluster after, Findings findi
             String old = address(before, was);
             if (!is.isEmpty() && !old.isEmpty() && !old.equals(address(after, is))) {
                 findings.first(
-                        Effect.DYNAMIC,
+                        Effect.ONE_WAY,
                         "Service " + was.name() + ": clients can no longer start at " + old
                                 + ". Check that no client has this address in bootstrap.servers.");
             }
         } else if (stays(pod) && !was.at("spec", "type").equals(is.at("spec", "type"))) {
             findings.first(
-                    Effect.DYNAMIC,
+                    Effect.ONE_WAY,
                     "listener "
                             + was.at("spec", "ports").items().get(0).at("name").text()
                             + ": the brokers' Services of the type "

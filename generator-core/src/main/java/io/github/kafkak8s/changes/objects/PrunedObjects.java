@@ -74,7 +74,7 @@ public final class PrunedObjects {
         List<String> name = List.of(before.name() + "-" + MirrorMaker.NAME);
         if (!pruned(before, after, "Deployment", after.namespace(), name).isEmpty()) {
             findings.first(
-                    Effect.NONE,
+                    Effect.ONE_WAY,
                     "Without MirrorMaker, nothing copies further records and offsets from the old cluster."
                             + " If clients still use the old cluster, switch them first; see docs/mirror-maker.md.");
         }

@@ -92,7 +92,7 @@ public final class VersionChange {
         } else {
             if (line.startsWith("4.") && before.versionLabel().startsWith("3.")) {
                 findings.note(
-                        Effect.ROLLING_RESTART,
+                        Effect.ONE_WAY,
                         "Kafka " + after.versionLabel()
                                 + " rejects clients older than 2.1 (KIP-896). Update old clients first, including non-Java clients.");
             }

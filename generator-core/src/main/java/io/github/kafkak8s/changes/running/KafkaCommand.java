@@ -4,8 +4,9 @@ import io.github.kafkak8s.layout.Port;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
-/** Kafka's tools, as they are run in the first pod of a StatefulSet. */
+/** Commands for a running cluster: Kafka's tools in the first pod of a StatefulSet, and waiting for Jobs. */
 public final class KafkaCommand {
     private static final Pattern SERVER =
             Pattern.compile("--bootstrap-server \"[$]host(:[0-9]+)\"( --command-config \\S+)?");
@@ -23,6 +24,15 @@ public final class KafkaCommand {
         return server.find()
                 ? "--bootstrap-server localhost" + server.group(1) + Objects.requireNonNullElse(server.group(2), "")
                 : "--bootstrap-server localhost:" + Port.REPLICATION.number();
+    }
+
+    /** Commands that wait until a Job has ended in any way, because a failed Job never completes. They then show why it failed. */
+    public static Stream<String> await(String namespace, String name) {
+        String job = "-n " + namespace + " job/" + name;
+        return Stream.of(
+                "kubectl wait " + job + " --for=jsonpath='{.status.conditions[0].type}' --timeout=24h",
+                "kubectl wait " + job + " --for=condition=complete --timeout=1m || { kubectl logs " + job
+                        + " --tail=20; false; }");
     }
 
     /** A whole command line, e.g. {@code kubectl exec -n kafka orders-broker-0 -c kafka -- /opt/kafka/bin/kafka-topics.sh …}. */

@@ -63,13 +63,9 @@ public final class Replicas {
                                 + " setting cordoned.log.dirs, or it receives no replicas.");
     }
 
-    /** Commands that wait until the Job that moves replicas has ended in any way: one that has failed never completes. */
+    /** Commands that wait for the Job that moves replicas. */
     public static Stream<String> await(RunningCluster cluster) {
-        String job = "-n " + cluster.namespace() + " job/" + cluster.mover().orElseThrow();
-        return Stream.of(
-                "kubectl wait " + job + " --for=jsonpath='{.status.conditions[0].type}' --timeout=24h",
-                "kubectl wait " + job + " --for=condition=complete --timeout=1m || { kubectl logs " + job
-                        + " --tail=20; false; }");
+        return KafkaCommand.await(cluster.namespace(), cluster.mover().orElseThrow());
     }
 
     /** E.g. {@code broker 3}, {@code brokers 3 and 4}, {@code brokers 3 to 7}, {@code brokers 4, 101 and 102}. */

@@ -46,7 +46,7 @@ public final class ApplicationMoves {
                     && is.at("oauth.secret").isEmpty()
                     && !is.at("client.sasl.mechanism").isEmpty()) {
                 findings.note(
-                        Effect.DYNAMIC,
+                        Effect.ONE_WAY,
                         Login.path(key) + ": its client.properties loses the credentials of the OAuth client."
                                 + " Pods that restart cannot log in unless they get their tokens in another way.");
             }
@@ -111,12 +111,12 @@ public final class ApplicationMoves {
         String source = is.at("password.secret").text() + is.at("oauth.secret").text();
         if (!source.isEmpty()) {
             findings.first(
-                    Effect.DYNAMIC,
+                    Effect.ONE_WAY,
                     change + "The Job now reads the Secret " + source + " in " + to
                             + ". Create that Secret first, with the credentials that running clients use.");
         } else if (!was.at("scram").isEmpty() && !is.at("scram").isEmpty()) {
             findings.first(
-                    Effect.DYNAMIC,
+                    Effect.ONE_WAY,
                     change + "The Job would create a new password, so running clients could not log in again."
                             + " To keep the password, copy it first. With the chart, then upgrade with --take-ownership.",
                     "kubectl -n " + from + " get secret " + was.at("secret").text()

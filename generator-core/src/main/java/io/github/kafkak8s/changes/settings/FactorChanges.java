@@ -85,7 +85,7 @@ final class FactorChanges {
                 ? "The topic is then offline whenever a broker restarts, and a lost disk loses its records."
                 : "The topic then survives fewer broker failures.";
         findings.note(
-                Effect.DATA_MOVE,
+                is == 1 ? Effect.ONE_WAY : Effect.DATA_MOVE,
                 start
                         + (is > was
                                 ? "A Job copies the topic to more brokers, which need the disk space."

@@ -23,6 +23,7 @@ final class LossySettings {
     static void check(RunningCluster before, RunningCluster after, Findings findings) {
         before.common(after).forEach((was, is) -> {
             if (was.isBroker()) {
+                ClientLimits.ofBrokers(after, was, is, findings);
                 effects(was.settings(), is.settings())
                         .forEach(effect -> findings.note(
                                 Effect.ONE_WAY,

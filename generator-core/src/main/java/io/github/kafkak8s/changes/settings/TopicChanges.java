@@ -11,8 +11,10 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 
 /** What the next run of the Job does that clients notice, or refuses to do. */
 public final class TopicChanges {
@@ -25,6 +27,11 @@ public final class TopicChanges {
                 .map(sets -> sets.getKey().settings())
                 .orElseGet(Collections::emptySortedMap);
         now.keys().forEach(topic -> topic("topics[" + topic + "]", old.at(topic), now.at(topic), brokers, findings));
+        now.keys().stream()
+                .filter(topic ->
+                        !old.at(topic).isEmpty() && now.at(topic, "deleted").isEmpty())
+                .forEach(topic -> ClientLimits.ofTopic(
+                        after, "topics[" + topic + "]", old.at(topic), now.at(topic), brokers, findings));
         FactorChanges.check(before, after, old, now, findings);
         if (hasMoreBrokers(before, after)) {
             now.keys().forEach(topic -> growth("topics[" + topic + "]", old.at(topic), now.at(topic), findings));
@@ -44,12 +51,12 @@ public final class TopicChanges {
         for (String application : clients.keys()) {
             if (applications.at(application).isEmpty()) {
                 findings.note(
-                        Effect.DYNAMIC,
+                        isLast ? Effect.DYNAMIC : Effect.ONE_WAY,
                         Login.path(application) + ": "
                                 + (isLast
                                         ? "keeps its user and its ACLs, because no Job runs for a description without"
                                                 + " topics and applications. Keep one topic until the Job has removed the user."
-                                        : "loses its user, its ACLs and its Secret. Stop the application first. If"
+                                        : "loses its user and its ACLs. Stop the application first. If"
                                                 + " you are renaming it, keep both names in the description for now."));
             } else if (!clients.at(application, "user").isEmpty()) {
                 rights(Login.path(application), clients.at(application), applications.at(application), findings);
@@ -64,7 +71,7 @@ public final class TopicChanges {
     }
 
     /** The settings of each file; none without a ConfigMap. Whoever damaged one finds out by the diff. */
-    static Part files(RunningCluster cluster, String kind) {
+    public static Part files(RunningCluster cluster, String kind) {
         Map<String, Object> files = new TreeMap<>();
         cluster.objects()
                 .find("ConfigMap", cluster.namespace(), cluster.name() + "-" + kind)
@@ -137,7 +144,7 @@ public final class TopicChanges {
     private static void rights(String path, Part old, Part now, Findings findings) {
         if (!old.at("user").equals(now.at("user"))) {
             findings.note(
-                    Effect.DYNAMIC,
+                    Effect.ONE_WAY,
                     path + ": gets a different user. Its running clients lose their permissions until they restart.");
             return;
         }
@@ -145,7 +152,7 @@ public final class TopicChanges {
                 && !now.at("scram").isEmpty()
                 && !password(old).equals(password(now))) {
             findings.note(
-                    Effect.DYNAMIC,
+                    Effect.ONE_WAY,
                     path + ": now takes its password from the Secret "
                             + password(now).text()
                             + ". Its running clients cannot log in again until they restart with the Secret "
@@ -153,7 +160,7 @@ public final class TopicChanges {
         }
         if (!old.at("full.access").equals(now.at("full.access"))) {
             findings.note(
-                    Effect.DYNAMIC,
+                    old.at("full.access").isEmpty() ? Effect.DYNAMIC : Effect.ONE_WAY,
                     path
                             + (old.at("full.access").isEmpty()
                                     ? ": gets full access, so it can delete all records and change all ACLs."
@@ -162,15 +169,23 @@ public final class TopicChanges {
         }
         for (String use : List.of("consumes", "produces", "describes", "owns", "groups", "transactional.ids")) {
             List<String> lost = new ArrayList<>(List.of(old.at(use).text().split(",", -1)));
-            lost.removeAll(List.of(now.at(use).text().split(",", -1)));
-            lost.remove("");
+            lost.removeIf(name -> name.isEmpty()
+                    || covers(now.at(use), name)
+                    || (Set.of("consumes", "produces").contains(use) && covers(now.at("owns"), name)));
             if (!lost.isEmpty()) {
                 findings.note(
-                        Effect.DYNAMIC,
+                        Effect.ONE_WAY,
                         path + ": loses its permissions for " + String.join(", ", lost) + " (" + use
                                 + "). Keep them until no client needs them.");
             }
         }
+    }
+
+    /** Whether a list of names and prefixes includes a name, or a longer prefix. */
+    private static boolean covers(Part names, String name) {
+        return Stream.of(names.text().split(",", -1))
+                .anyMatch(own ->
+                        own.equals(name) || (own.endsWith("*") && name.startsWith(own.substring(0, own.length() - 1))));
     }
 
     /** The Secret that an application's password is from. */
