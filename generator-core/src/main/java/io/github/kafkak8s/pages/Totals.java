@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.api.model.Quantity;
 import io.github.kafkak8s.model.KafkaCluster;
 import io.github.kafkak8s.model.unit.Cpu;
 import io.github.kafkak8s.model.unit.Size;
+import io.github.kafkak8s.records.Spelling;
 import io.github.kafkak8s.resources.ResourceSet;
 import io.github.kafkak8s.resources.Workload;
 import io.github.kafkak8s.yaml.Part;
@@ -15,7 +16,7 @@ import java.util.Optional;
 import java.util.stream.LongStream;
 
 /** Sums the resources that the pods of the rendered objects request. */
-final class Totals {
+public final class Totals {
     private long pods;
     private long millis;
     private long memory;
@@ -38,6 +39,22 @@ final class Totals {
             }
         }
         total.row(page, "total for `" + cluster.name() + "`", "" + total.pods);
+    }
+
+    /** Kafka's version, and what the pods request that keep running. */
+    public static String sentence(KafkaCluster cluster, ResourceSet resources) {
+        Totals total = new Totals();
+        for (Workload workload : Workload.in(resources)) {
+            int pods = workload.object().getKind().endsWith("Job")
+                    ? 0
+                    : workload.pods().orElse(0);
+            for (int pod = 0; pod < pods; pod++) {
+                total.addPod(workload, pod, resources);
+            }
+        }
+        return "Kafka " + cluster.version() + " in " + Spelling.count(total.pods, "pod") + ", with "
+                + Cpu.millis(total.millis) + " CPU, " + new Size(total.memory) + " of memory and "
+                + (total.disk == 0 ? "no volume claims" : new Size(total.disk) + " of disks") + ".";
     }
 
     private void row(Page page, String name, String pods) {

@@ -7,6 +7,8 @@ import io.github.kafkak8s.changes.running.RunningCluster;
 import io.github.kafkak8s.changes.running.RunningSet;
 import io.github.kafkak8s.layout.Labels;
 import io.github.kafkak8s.layout.PruneAnnotations;
+import io.github.kafkak8s.layout.RenderedFormat;
+import io.github.kafkak8s.plan.ObjectChange.Role;
 import io.github.kafkak8s.yaml.Part;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -81,7 +83,7 @@ final class ObjectChanges {
         boolean isOfJobs =
                 Labels.isOfJobs(is.at("metadata", "labels", Labels.COMPONENT).text());
         if (id.kind().equals("Job") && isOfJobs) {
-            return new ObjectChange(Effect.DYNAMIC, id, "runs again");
+            return new ObjectChange(Effect.DYNAMIC, id, "runs again", Role.JOB);
         }
         List<String> immutable = ImmutableFields.changed(id.kind(), was, is);
         List<String> pods = restarts(id, was, is);
@@ -91,33 +93,51 @@ final class ObjectChanges {
                     id,
                     "must be deleted first, because of changes to " + String.join(", ", immutable)
                             + (pods.isEmpty() ? "" : "; pods restart"),
-                    pods);
-        }
-        if (!pods.isEmpty()) {
-            return new ObjectChange(Effect.ROLLING_RESTART, id, size(was, is) + "pods restart", pods);
+                    pods,
+                    Role.OTHER);
         }
         String size = size(was, is);
+        if (!pods.isEmpty()) {
+            return new ObjectChange(
+                    Effect.ROLLING_RESTART,
+                    id,
+                    size + "pods restart",
+                    pods,
+                    size.isEmpty() ? Role.RESTART : Role.OTHER);
+        }
         if (!size.isEmpty()) {
             return new ObjectChange(Effect.DYNAMIC, id, size.replace(", ", ""));
         }
         Set<String> fields = was.differences(is);
         if (fields.equals(Set.of("metadata"))) {
-            return new ObjectChange(Effect.NONE, id, "labels or annotations change");
+            return new ObjectChange(Effect.NONE, id, "labels or annotations change", Role.METADATA);
         }
         if (FILES.contains(id.kind()) && isOfJobs) {
-            return new ObjectChange(Effect.DYNAMIC, id, "a Job applies it" + entries(was.at("data"), is.at("data")));
+            return new ObjectChange(
+                    Effect.DYNAMIC,
+                    id,
+                    "a Job applies it" + entries(was.at("data"), is.at("data")),
+                    id.name().endsWith("-program") ? Role.OTHER : Role.JOB_INPUT);
         }
         if (!is.at("metadata", "labels", "grafana_dashboard").isEmpty()) {
             return new ObjectChange(Effect.NONE, id, "the Grafana dashboard changes");
         }
         if (FILES.contains(id.kind())) {
-            return new ObjectChange(Effect.NONE, id, "pods read it when they start");
+            return new ObjectChange(
+                    Effect.NONE,
+                    id,
+                    "pods read it when they start",
+                    is.at("data", RenderedFormat.FILE).isEmpty() ? Role.OTHER : Role.POD_FILES);
         }
         fields.remove("metadata");
         if (fields.remove("spec")) {
             fields.addAll(was.at("spec").differences(is.at("spec")));
         }
-        return new ObjectChange(Effect.DYNAMIC, id, "changes to " + String.join(", ", fields));
+        return new ObjectChange(
+                Effect.DYNAMIC,
+                id,
+                "changes to " + String.join(", ", fields),
+                isOfJobs && id.kind().equals("Role") ? Role.JOB_INPUT : Role.OTHER);
     }
 
     /** Each topic and each application is an entry, so a reviewer sees which of them the change concerns. */

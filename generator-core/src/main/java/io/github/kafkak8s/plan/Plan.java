@@ -6,8 +6,9 @@ import io.github.kafkak8s.changes.finding.Finding;
 import io.github.kafkak8s.changes.running.MigrationStage;
 import io.github.kafkak8s.changes.running.RenderedObjects;
 import io.github.kafkak8s.changes.running.RunningCluster;
-import io.github.kafkak8s.facts.Harm;
+import io.github.kafkak8s.layout.Labels;
 import io.github.kafkak8s.layout.Names;
+import io.github.kafkak8s.yaml.Part;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -21,10 +22,20 @@ import java.util.stream.Stream;
  *
  * @param cluster its title for people
  * @param delivery how the new rendering gets there
+ * @param options of the description that differ
  * @param objects that differ, the most harmless last
+ * @param jobs that run, with their full names
+ * @param isNew whether nothing runs yet
  * @param changes what that means for Kafka and its records
  */
-public record Plan(String cluster, Delivery delivery, List<ObjectChange> objects, Changes changes) {
+public record Plan(
+        String cluster,
+        Delivery delivery,
+        List<OptionChange> options,
+        List<ObjectChange> objects,
+        List<Part> jobs,
+        boolean isNew,
+        Changes changes) {
     /** Names of Jobs end in a digest, so that each runs again. It is another one in a chart. */
     private static final Pattern DIGEST = Pattern.compile(Names.END_OF_JOB + "\\b");
 
@@ -39,7 +50,9 @@ public record Plan(String cluster, Delivery delivery, List<ObjectChange> objects
     public static Plan of(
             String cluster, Delivery delivery, Map<String, String> before, Map<String, String> after, Changes changes) {
         Map<String, String> readable = Changes.readable(before, after);
-        List<ObjectChange> objects = ObjectChanges.between(objects(readable), objects(after)).stream()
+        RunningCluster old = RunningCluster.of(objects(readable));
+        RunningCluster now = RunningCluster.of(objects(after));
+        List<ObjectChange> objects = ObjectChanges.between(old.objects(), now.objects()).stream()
                 // A release is in a namespace that is there.
                 .filter(object ->
                         !delivery.isRelease() || !object.object().kind().equals("Namespace"))
@@ -47,15 +60,17 @@ public record Plan(String cluster, Delivery delivery, List<ObjectChange> objects
                 .toList();
         return new Plan(
                 cluster,
-                delivery.isRelease() ? delivery.accepting(tokens(readable, after, changes)) : delivery,
+                delivery.isRelease() ? delivery.accepting(tokens(old, now, changes)) : delivery,
+                OptionChanges.between(readable, old, after, now),
                 objects,
+                jobs(readable, after),
+                before.isEmpty(),
                 changes.with(AddedPrerequisites.added(before, after)));
     }
 
     /** The chart knows no environment, and asks for each phase of a migration: it cannot tell whether the first steps were taken. */
-    private static List<String> tokens(Map<String, String> before, Map<String, String> after, Changes changes) {
-        RunningCluster old = RunningCluster.of(before);
-        Optional<MigrationStage> next = MigrationStage.of(RunningCluster.of(after));
+    private static List<String> tokens(RunningCluster old, RunningCluster now, Changes changes) {
+        Optional<MigrationStage> next = MigrationStage.of(now);
         boolean migrates = next.isPresent()
                 && MigrationStage.of(old).filter(stage -> stage != next.get()).isPresent();
         return Stream.concat(
@@ -98,6 +113,9 @@ public record Plan(String cluster, Delivery delivery, List<ObjectChange> objects
                 cluster,
                 Delivery.NONE,
                 List.of(),
+                List.of(),
+                List.of(),
+                false,
                 Changes.note(
                         Effect.NONE,
                         "Change the path in your GitOps tool in the same commit. If the tool finds its folders by a"
@@ -111,13 +129,28 @@ public record Plan(String cluster, Delivery delivery, List<ObjectChange> objects
         return RenderedObjects.of(stable);
     }
 
+    /** The generator's Jobs that the old rendering lacks. A Job's name contains a digest of its work. */
+    private static List<Part> jobs(Map<String, String> before, Map<String, String> after) {
+        RenderedObjects old = jobsIn(before);
+        return jobsIn(after)
+                .ofKind("Job")
+                .filter(job -> Labels.isOfJobs(
+                        job.at("metadata", "labels", Labels.COMPONENT).text()))
+                .filter(job -> old.same(job).isEmpty())
+                .toList();
+    }
+
+    private static RenderedObjects jobsIn(Map<String, String> files) {
+        Map<String, String> jobs = new TreeMap<>(files);
+        jobs.values().removeIf(text -> !text.contains("kind: Job\n"));
+        return RenderedObjects.of(jobs);
+    }
+
     /** The worst that happens. */
     public Effect effect() {
         return Stream.of(
                         changes.refusals().stream().map(refusal -> Effect.REFUSED),
-                        // What is accepted may still lose records. Clients that are cut off can be let in again.
-                        changes.accepted().stream()
-                                .map(refusal -> refusal.harm() == Harm.CLIENTS ? Effect.DYNAMIC : Effect.ONE_WAY),
+                        changes.accepted().stream().map(refusal -> Effect.ONE_WAY),
                         changes.others().stream().map(Finding::effect),
                         objects.stream().map(ObjectChange::effect))
                 .flatMap(effects -> effects)
@@ -125,9 +158,10 @@ public record Plan(String cluster, Delivery delivery, List<ObjectChange> objects
                 .orElse(Effect.NONE);
     }
 
-    /** Whether there is nothing to report: no object changes, the folder stays, and no change is refused or accepted. */
+    /** Whether there is nothing to report: no option or object changes, the folder stays, and no change is refused or accepted. */
     public boolean isEmpty() {
         return objects.isEmpty()
+                && options.isEmpty()
                 && !losesFolder()
                 && changes.refusals().isEmpty()
                 && changes.accepted().isEmpty();

@@ -1,5 +1,6 @@
 package io.github.kafkak8s.plan;
 
+import io.github.kafkak8s.changes.finding.Finding;
 import io.github.kafkak8s.changes.finding.Refusal;
 import io.github.kafkak8s.yaml.Json;
 import java.util.List;
@@ -17,7 +18,8 @@ public final class PlanJson {
             List<Refused> accepted,
             List<Changed> objects,
             List<String> notes,
-            List<Step> steps) {}
+            List<Step> steps,
+            List<OptionChange> options) {}
 
     private record Refused(String token, String path, String effect, String instead) {
         private Refused(Refusal refusal) {
@@ -41,8 +43,11 @@ public final class PlanJson {
                 plan.changes().refusals().stream().map(Refused::new).toList(),
                 plan.changes().accepted().stream().map(Refused::new).toList(),
                 plan.objects().stream().map(PlanJson::changed).toList(),
-                PlanText.notes(plan),
-                plan.steps());
+                plan.findings(Finding.Time.MEANWHILE).stream()
+                        .map(Finding::text)
+                        .toList(),
+                plan.steps(),
+                plan.options());
     }
 
     private static Changed changed(ObjectChange change) {

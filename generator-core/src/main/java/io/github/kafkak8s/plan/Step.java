@@ -1,7 +1,11 @@
 package io.github.kafkak8s.plan;
 
 import io.github.kafkak8s.changes.finding.Effect;
+import io.github.kafkak8s.changes.finding.Finding;
 import io.github.kafkak8s.changes.finding.Finding.Time;
+import io.github.kafkak8s.changes.running.KafkaCommand;
+import io.github.kafkak8s.layout.Labels;
+import io.github.kafkak8s.yaml.Part;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -24,7 +28,13 @@ public record Step(String text, List<String> commands) {
                 || !plan.changes().refusals().isEmpty()) {
             return steps;
         }
-        steps.addAll(findings(plan, Time.FIRST));
+        List<Part> jobs =
+                plan.jobs().stream().filter(job -> !isAwaited(job, plan)).toList();
+        plan.findings(Time.FIRST).stream()
+                // The step that waits for a Job also covers the rare case that the Job ran before.
+                .filter(finding ->
+                        !finding.isRare() || jobs.stream().noneMatch(job -> names(finding, " " + job.name())))
+                .forEach(finding -> steps.add(new Step(finding.text(), finding.commands())));
         // GitOps tools apply what is committed.
         if (!plan.delivery().generate().isEmpty()) {
             steps.add(new Step(
@@ -50,8 +60,38 @@ public record Step(String text, List<String> commands) {
         if (!watched.isEmpty()) {
             steps.add(new Step("Wait until all pods are updated and their replicas are in sync.", watched));
         }
+        if (!jobs.isEmpty()) {
+            steps.add(await(jobs, plan));
+        }
         steps.addAll(findings(plan, Time.AFTERWARDS));
         return steps;
+    }
+
+    /** Whether a finding has its own step for this Job, which says what to do next. */
+    private static boolean isAwaited(Part job, Plan plan) {
+        return plan.findings(Time.AFTERWARDS).stream().anyMatch(finding -> names(finding, " job/" + job.name()));
+    }
+
+    private static boolean names(Finding finding, String job) {
+        return finding.commands().stream().anyMatch(command -> command.contains(job));
+    }
+
+    private static Step await(List<Part> jobs, Plan plan) {
+        String namespace = jobs.get(0).at("metadata", "namespace").text();
+        String text = "Wait until " + (jobs.size() == 1 ? "the Job has" : "the Jobs have") + " completed.";
+        if (plan.delivery().isRelease()) {
+            String cluster =
+                    jobs.get(0).at("metadata", "labels", Labels.INSTANCE).text();
+            return new Step(
+                    text,
+                    List.of("kubectl wait -n " + namespace + " job -l " + Labels.INSTANCE + "=" + cluster
+                            + ",app.kubernetes.io/managed-by=Helm --for=condition=complete --timeout=2h"));
+        }
+        return new Step(
+                text + (plan.isNew() ? "" : " If a Job is older than this change, delete the Job and apply again."),
+                jobs.stream()
+                        .flatMap(job -> KafkaCommand.await(namespace, job.name()))
+                        .toList());
     }
 
     private static String watch(ObjectChange change) {

@@ -26,6 +26,7 @@ import io.github.kafkak8s.chart.ChartInfo;
 import io.github.kafkak8s.decorate.Decorations;
 import io.github.kafkak8s.model.KafkaCluster;
 import io.github.kafkak8s.model.KafkaClusterDefinition;
+import io.github.kafkak8s.options.Options;
 import io.github.kafkak8s.output.Origin;
 import io.github.kafkak8s.output.OutputFolder;
 import java.io.IOException;
@@ -136,7 +137,9 @@ public final class Samples {
         ENVIRONMENTS
                 .getOrDefault(sample, List.of())
                 .forEach(definition -> environments.put(definition.environment(), definition.define()));
-        folders.put("manifests", Generator.manifests(cluster, same -> Decorations.none(), environments));
+        folders.put(
+                "manifests",
+                Options.addedTo(Generator.manifests(cluster, same -> Decorations.none(), environments), cluster));
         if (CHARTS.contains(sample)) {
             folders.put("chart", chart(cluster, version(sample)));
         }

@@ -47,11 +47,14 @@ class PlanTest {
     void aSettingRestartsTheBrokersFromTheLastOneOn() {
         Plan plan = plan(SHOP, SHOP.brokers(Brokers.of(3).config(c -> c.set("num.replica.fetchers", "16"))));
 
+        assertThat(plan.objects().get(0).restarts()).containsExactly("shop-broker-2", "shop-broker-1", "shop-broker-0");
         assertThat(PlanText.of(plan)).isEqualTo("""
                 shop: rolling-restart, 3 pods restart in about 3 minutes, or longer if replicas need time to catch up.
-                  rolling-restart  StatefulSet shop-broker: pods restart: shop-broker-2, shop-broker-1, shop-broker-0
-                  none             ConfigMap shop-broker-config: pods read it when they start
-                  Note: shop-broker: its 3 pods restart one after another, because of changes to server.properties (num.replica.fetchers).
+
+                  ~ brokers.config[num.replica.fetchers]  1 (default) -> 16
+
+                  rolling-restart  shop-broker: its 3 pods restart one after another, because of changes to server.properties (num.replica.fetchers).
+
                   1. Apply the manifests, or let your GitOps tool apply them.
                        kubectl apply --server-side -k deploy/shop/manifests
                   2. Wait until all pods are updated and their replicas are in sync.
@@ -157,8 +160,9 @@ class PlanTest {
         assertThat(PlanPage.of(List.of(plan)))
                 .startsWith(
                         "## What this does to running Kafka clusters\n\n### shop\n\n**refused**. If you accept it, 6 pods restart")
-                .contains("> [!CAUTION]\n> - coordination.size (voters:shop-controller:5): changes from 3 to 5.")
-                .contains("| rolling-restart | StatefulSet `shop-controller` | scales from 3 to 5 pods, pods restart:");
+                .contains(
+                        "> [!CAUTION]\n> - **refused:** coordination.size (voters:shop-controller:5): changes from 3 to 5.")
+                .contains("| rolling-restart | StatefulSet shop-controller: scales from 3 to 5 pods, pods restart |");
     }
 
     /** Whoever reviews the pull request has not accepted it yet. */
@@ -178,7 +182,8 @@ class PlanTest {
         assertThat(plan.steps()).isNotEmpty();
         assertThat(PlanText.of(plan))
                 .contains("  Accepted: brokers.count (fewer-brokers:shop-broker:3): changes from 5 to 3.");
-        assertThat(PlanPage.of(List.of(plan))).contains("> - Accepted: brokers.count (fewer-brokers:shop-broker:3)");
+        assertThat(PlanPage.of(List.of(plan)))
+                .contains("> - **one-way:** Accepted: brokers.count (fewer-brokers:shop-broker:3)");
     }
 
     /** The folder still has the old manifests; and once the new ones are committed, tools apply them. */
@@ -265,7 +270,8 @@ class PlanTest {
 
         assertThat(first.effect()).isEqualTo(Effect.DYNAMIC);
         assertThat(PlanText.of(first))
-                .contains("  Note: No earlier manifests were found, so this plan is for a new cluster. If"
+                .startsWith("shop: new cluster, with 13 objects.\n")
+                .contains("  No earlier manifests were found, so this plan is for a new cluster. If"
                         + " the cluster already runs, pass its manifests with -Dkafka-k8s.before.\n");
         assertThat(first.steps()).isNotEmpty();
         assertThat(last.effect()).isEqualTo(Effect.ONE_WAY);
@@ -280,7 +286,7 @@ class PlanTest {
         Changes changes = Changes.between(Generator.manifests(SHOP.brokers(Brokers.of(5))), now);
 
         assertThat(PlanText.of(Plan.of("shop", Delivery.ofManifests("deploy"), now, now, changes)))
-                .startsWith("shop: refused.\n  Refused: brokers.count");
+                .startsWith("shop: refused.\n\n  refused          brokers.count");
     }
 
     @Test
@@ -293,9 +299,13 @@ class PlanTest {
                 .mapToObj(number -> Topic.named("t" + number).partitions(1))
                 .toArray(Topic[]::new);
 
-        assertThat(PlanText.of(plan(before, after)))
-                .contains("shop-topics: a Job applies it; added: new; changed: orders; no longer listed: old\n");
-        assertThat(PlanText.of(plan(before, SHOP.topics(many)))).contains("t18, t19 and 2 more; no longer listed");
+        assertThat(plan(before, after).options())
+                .extracting(option -> option.sign() + option.path())
+                .containsExactly("+topics[new]", "-topics[old]", "~topics[orders].partitions");
+        assertThat(PlanJson.of(List.of(plan(before, after))))
+                .contains("a Job applies it; added: new; changed: orders; no longer listed: old");
+        assertThat(PlanJson.of(List.of(plan(before, SHOP.topics(many)))))
+                .contains("t18, t19 and 2 more; no longer listed");
     }
 
     @Test
@@ -315,8 +325,8 @@ class PlanTest {
 
         assertThat(plan.effect()).isEqualTo(Effect.NONE);
         assertThat(PlanPage.of(List.of(plan)))
-                .contains("### prod/shop\n\n**moved**, another folder replaces this folder.\n\nNotes:\n\n"
-                        + "- Change the path in your GitOps tool in the same commit.")
+                .contains("### prod/shop\n\n**moved**, another folder replaces this folder.\n")
+                .contains("| none | Change the path in your GitOps tool in the same commit.")
                 .doesNotContain("Steps:");
     }
 
@@ -328,7 +338,8 @@ class PlanTest {
                         .set("remote.log.storage.manager.class.name", "com.example.Manager")
                         .plugin("rsm.config.key", "<script> @team [x](http://example.com)")));
 
-        assertThat(PlanPage.of(List.of(plan(before, SHOP))))
+        // Inside a block of code, Markdown has no effect.
+        assertThat(PlanPage.of(List.of(plan(before, SHOP))).replaceAll("(?s)\n```diff\n.*?\n```\n", ""))
                 .contains("\\<script> @&#8203;team \\[x](http")
                 .doesNotContain(" <script>");
     }
