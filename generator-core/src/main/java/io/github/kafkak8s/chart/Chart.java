@@ -31,7 +31,8 @@ public final class Chart {
     public static SortedMap<String, String> of(
             KafkaCluster cluster, ChartInfo info, Function<KafkaCluster, ResourceSet> resources) {
         List<ChartValue> values = OfferedValues.all(cluster);
-        SortedMap<String, String> bodies = ChartTemplates.of(cluster, OfferedValues.of(cluster), resources);
+        SortedMap<String, String> bodies = ChartTemplates.of(
+                cluster, values.stream().filter(value -> !value.inFrame()).toList(), resources);
         SortedMap<String, String> files = new TreeMap<>(bodies);
         files.putAll(new ChartFrame(cluster, info, values, bodies).files());
         files.replaceAll((path, text) ->

@@ -108,12 +108,18 @@ public final class ChartFrame {
     }
 
     private static int longestName(KafkaCluster cluster) {
-        int longest = LONGEST_RELEASE;
-        // The templates check the names that switches add.
-        while (longest > 1 && !Check.problems(cluster.name("a".repeat(longest))).isEmpty()) {
-            longest--;
+        int valid = 1;
+        int invalid = LONGEST_RELEASE + 1;
+        while (invalid - valid > 1) {
+            int length = (valid + invalid) / 2;
+            // The templates check the names that switches add.
+            if (Check.problems(cluster.name("a".repeat(length))).isEmpty()) {
+                valid = length;
+            } else {
+                invalid = length;
+            }
         }
-        return longest;
+        return valid;
     }
 
     /** Text by path. A file that would be empty is left out. */

@@ -8,9 +8,14 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** The tables in the folder of this package. Most of them say what each line of Kafka has, and are written from its jars. */
 public final class VersionTable {
+    /** Each probe of a chart asks again. */
+    private static final Map<String, List<String[]>> TABLES = new ConcurrentHashMap<>();
+
     private VersionTable() {}
 
     /**
@@ -35,6 +40,10 @@ public final class VersionTable {
 
     /** All rows of a table. Columns that are missing at the end of a row are empty. */
     public static List<String[]> rows(String name) {
+        return TABLES.computeIfAbsent(name, VersionTable::read);
+    }
+
+    private static List<String[]> read(String name) {
         try (BufferedReader table = new BufferedReader(
                 new InputStreamReader(VersionTable.class.getResourceAsStream(name), StandardCharsets.UTF_8))) {
             return table.lines()
