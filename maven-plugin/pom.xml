@@ -37,6 +37,18 @@
       <version>9.10.1</version>
     </dependency>
     <dependency>
+      <!-- Maven's colours, for the plan. -->
+      <groupId>org.apache.maven.shared</groupId>
+      <artifactId>maven-shared-utils</artifactId>
+      <version>3.4.2</version>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
       <groupId>org.apache.maven</groupId>
       <artifactId>maven-plugin-api</artifactId>
       <version>${maven.version}</version>
@@ -104,12 +116,9 @@
         <filtering>true</filtering>
       </resource>
       <resource>
-        <!-- In an empty folder, import writes the same POM as the archetype. -->
+        <!-- In an empty folder, init and import write the same files as the archetype. -->
         <directory>../archetype/src/main/resources/archetype-resources</directory>
-        <includes>
-          <include>pom.xml</include>
-        </includes>
-        <targetPath>io/github/kafkak8s/maven/takeover</targetPath>
+        <targetPath>io/github/kafkak8s/maven/starter</targetPath>
       </resource>
     </resources>
     <plugins>
@@ -238,4 +247,80 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- See the parent POM. -->
+      <id>lean</id>
+      <activation>
+        <property>
+          <name>lean</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>com.marcnuri.helm-java</groupId>
+          <artifactId>helm-java</artifactId>
+          <scope>provided</scope>
+          <exclusions>
+            <exclusion>
+              <!-- The compiler needs none of the native libraries. -->
+              <groupId>com.marcnuri.helm-java</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+        <dependency>
+          <groupId>com.marcnuri.helm-java</groupId>
+          <artifactId>lib-api</artifactId>
+          <version>${helm.java.version}</version>
+          <scope>provided</scope>
+        </dependency>
+      </dependencies>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>mavens</id>
+                <phase>none</phase>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>real-builds</id>
+                <phase>none</phase>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>license-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>licences</id>
+                <phase>none</phase>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>build-helper-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>go-tools</id>
+                <phase>none</phase>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

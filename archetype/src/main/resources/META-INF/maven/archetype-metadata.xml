@@ -18,5 +18,13 @@
     <fileSet filtered="true" packaged="true">
       <directory>src/main/java</directory>
     </fileSet>
+    <fileSet>
+      <directory />
+      <includes>
+        <include>.gitattributes</include>
+        <include>.gitignore</include>
+        <include>.mvn/jvm.config</include>
+      </includes>
+    </fileSet>
   </fileSets>
 </archetype-descriptor>

@@ -61,7 +61,8 @@ class ArchitectureTest {
             check            records model layout rewrite config scripts containers yaml config.versions
             resources        text model layout config scripts containers yaml
             decorate         model layout check resources yaml
-            pages            text model layout config scripts containers check resources yaml config.versions
+            options          records model layout config yaml
+            pages            records text model layout config scripts containers check resources yaml config.versions options
             manifests        model layout config check resources pages yaml
             changes          records model layout facts check yaml config.versions
             chart.template   yaml
@@ -70,9 +71,13 @@ class ArchitectureTest {
             chart.switches   records model layout rewrite config scripts containers resources yaml check chart.template chart.discovery chart.values
             chart.frame      text model layout facts config scripts containers check resources yaml chart.discovery chart.values chart.switches config.versions changes
             chart            records model layout rewrite config scripts containers resources yaml chart.template chart.discovery chart.values chart.switches chart.frame
-            plan             layout facts yaml changes
+            plan             records model layout facts check yaml changes options
             takeover         records text model layout config scripts containers check yaml
             output           model layout
+            definitions      model layout rewrite check resources decorate options pages manifests changes chart
+            folders          changes output definitions
+            goals            records options model layout yaml check changes chart plan output definitions folders
+            project          records model check chart plan output definitions folders goals
             """;
 
     @ArchTest
@@ -93,6 +98,8 @@ class ArchitectureTest {
                     .filter(resideInAPackage(ROOT + ".."))
                     .map(target -> packageOf(target, described.keySet()))
                     .filter(name -> !name.equals(user))
+                    // Generator is in the root package.
+                    .filter(name -> !(name.isEmpty() && user.equals("definitions")))
                     .forEach(used::add);
         }
         found.remove("");
@@ -156,9 +163,9 @@ class ArchitectureTest {
             .resideInAPackage("com.fasterxml.jackson..");
 
     @ArchTest
-    static final ArchRule ONLY_OUTPUT_TOUCHES_FILES = noClasses()
+    static final ArchRule RENDERING_TOUCHES_NO_FILES = noClasses()
             .that()
-            .resideOutsideOfPackage(ROOT + ".output")
+            .resideOutsideOfPackages(ROOT + ".output", ROOT + ".folders", ROOT + ".goals", ROOT + ".project")
             .should()
             .dependOnClassesThat(resideInAnyPackage("java.nio.file..")
                     .or(DescribedPredicate.describe(
@@ -169,7 +176,7 @@ class ArchitectureTest {
     static final DescribedPredicate<JavaClass> API = DescribedPredicate.describe("API", named -> {
         String type = named.getBaseComponentType().getName();
         return !type.startsWith(ROOT + ".")
-                || type.matches(Pattern.quote(ROOT) + "\\.([A-Z]|model\\.).*")
+                || type.matches(Pattern.quote(ROOT) + "\\.([A-Z]|model\\.|project\\.).*")
                 || Set.of(
                                 "chart.ChartInfo",
                                 "check.InvalidClusterException",

@@ -31,7 +31,7 @@ class CommandsTest {
     private static final Pattern MOJO = Pattern.compile("name = \"([a-z-]+)\"");
     private static final Pattern PARAMETER = Pattern.compile("property = \"(kafka-k8s[.]\\w+)\"");
     private static final Pattern READ = Pattern.compile("\"([\\w.]+)\"");
-    private static final Pattern IN_POM = Pattern.compile("<([\\w.]+)>");
+    private static final Pattern IN_POM = Pattern.compile("(?:<property>\\s*<name>|<(?=[\\w.]+>))([\\w.]+)");
 
     private static final Pattern ROW = Pattern.compile("^[|] `([a-z]+)` [|]", Pattern.MULTILINE);
     private static final Pattern DOCUMENTED = Pattern.compile("`(kafka-k8s[.]\\w+)`");

@@ -1,6 +1,6 @@
 package io.github.kafkak8s.maven;
 
-import io.github.kafkak8s.maven.definition.Definition;
+import io.github.kafkak8s.definitions.Definition;
 import io.github.kafkak8s.maven.helm.HelmChart;
 import io.github.kafkak8s.maven.helm.HelmLoader;
 import io.github.kafkak8s.maven.helm.Release;
@@ -25,7 +25,7 @@ abstract class AbstractHelmMojo extends AbstractKafkaMojo {
         return new HelmChart(
                 HelmLoader.load(libraries()),
                 new Release(name, namespace, definition.cluster().kubernetes() + ".0"),
-                definition.chart(chartInfo()));
+                module.chart(definition));
     }
 
     /** The text of the values file, if one is given. */

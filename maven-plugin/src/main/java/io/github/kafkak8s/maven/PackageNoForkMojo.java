@@ -1,6 +1,6 @@
 package io.github.kafkak8s.maven;
 
-import io.github.kafkak8s.maven.definition.Definition;
+import io.github.kafkak8s.definitions.Definition;
 import io.github.kafkak8s.output.ChartArchive;
 import java.io.File;
 import java.nio.file.Path;
@@ -31,7 +31,7 @@ public class PackageNoForkMojo extends AbstractKafkaMojo {
     @Override
     void run(List<Definition> found) throws MojoExecutionException, MojoFailureException {
         for (Definition definition : found) {
-            var files = definition.chart(chartInfo());
+            var files = module.chart(definition);
             getLog().info(definition.title() + ": " + files.size() + " files in " + pack(definition, files));
         }
     }

@@ -1,6 +1,6 @@
 package io.github.kafkak8s.maven;
 
-import io.github.kafkak8s.maven.definition.Definition;
+import io.github.kafkak8s.definitions.Definition;
 import io.github.kafkak8s.maven.library.LibraryException;
 import io.github.kafkak8s.maven.registry.ChartArtifact;
 import io.github.kafkak8s.maven.registry.ChartPush;
@@ -72,7 +72,7 @@ public class PushNoForkMojo extends PackageNoForkMojo {
                     libraries().create(JibRegistry.class, "com.google.cloud.tools", List.of("jib-core"), access);
             List<ChartPush> charts = new ArrayList<>();
             for (Definition definition : found) {
-                var files = definition.chart(chartInfo());
+                var files = module.chart(definition);
                 charts.add(new ChartPush(
                         definition.title(),
                         folder.chart(definition.folder(), chartInfo().version()),

@@ -1,6 +1,6 @@
 package io.github.kafkak8s.maven;
 
-import io.github.kafkak8s.maven.definition.Definition;
+import io.github.kafkak8s.definitions.Definition;
 import io.github.kafkak8s.maven.helm.ChartComparison;
 import io.github.kafkak8s.maven.library.LibraryException;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.github.kafkak8s.maven;
 
-import io.github.kafkak8s.maven.definition.Definition;
+import io.github.kafkak8s.definitions.Definition;
 import java.util.List;
 import org.apache.maven.plugins.annotations.LifecyclePhase;
 import org.apache.maven.plugins.annotations.Mojo;

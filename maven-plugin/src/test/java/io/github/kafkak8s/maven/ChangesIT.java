@@ -111,10 +111,11 @@ class ChangesIT {
         SampleProject.copy(deploy, Files.createDirectories(folder.resolve("running")));
         edit("Size.gibibytes(100))", "Size.gibibytes(100)).annotation(\"example.com/backup\", \"daily\")");
 
-        assertThat(run("generate").output()).contains("payments (PaymentsKafka): unchanged in ");
+        assertThat(run("generate").exitCode()).isZero();
+        assertThat(deploy.resolve(brokers)).hasContent(committed);
         assertThat(run("check").exitCode()).isZero();
         assertThat(run("plan", "-Dkafka-k8s.before=running").output())
-                .contains("payments (PaymentsKafka): nothing changes")
+                .contains("payments (PaymentsKafka): no effect on running pods")
                 .doesNotContain("--cascade=orphan");
 
         // Another folder takes the place of the old one, and keeps them, too.

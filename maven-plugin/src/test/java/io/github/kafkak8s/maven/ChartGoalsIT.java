@@ -7,6 +7,7 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -30,7 +31,9 @@ class ChartGoalsIT {
     @Test
     void generateAndCheckKnowTheChart() throws IOException {
         String deploy = "-Dkafka-k8s.outputDirectory=deploy";
-        MavenRun generated = MavenRun.of(project, "kafka-k8s:generate", deploy);
+        // In the JVM of the tests, the plugin sees classes outside of jars, and caches nothing.
+        Path maven = MavenRun.mavens().get(0);
+        MavenRun generated = MavenRun.of(maven, project, "kafka-k8s:generate", deploy);
         assertThat(generated.exitCode()).as(generated.output()).isZero();
         Path chart = project.resolve("deploy/orders/chart");
         assertThat(generated.output())
@@ -38,13 +41,17 @@ class ChartGoalsIT {
                         "orders \\(OrdersKafka\\): \\d+ files in " + project.toRealPath() + "/deploy/orders/chart");
         assertThat(chart.resolve("Chart.yaml")).content().contains("name: orders\n", "version: 1.0.0\n");
 
-        MavenRun same = MavenRun.of(project, "kafka-k8s:check", deploy);
+        // Only a run that makes the chart writes its digest.
+        Path digest = Files.setLastModifiedTime(
+                project.resolve("target/kafka-k8s-cache/orders.sha256"), FileTime.fromMillis(0));
+        MavenRun same = MavenRun.of(maven, project, "kafka-k8s:check", deploy);
+        assertThat(Files.getLastModifiedTime(digest).toMillis()).isZero();
         assertThat(same.exitCode()).as(same.output()).isZero();
         assertThat(same.output()).contains("deploy/orders/chart is up to date.");
 
         Path file = chart.resolve("Chart.yaml");
         Files.writeString(file, Files.readString(file).replace("name: orders\n", "name: mine\n"));
-        MavenRun drift = MavenRun.of(project, "kafka-k8s:check", deploy);
+        MavenRun drift = MavenRun.of(maven, project, "kafka-k8s:check", deploy);
         assertThat(drift.exitCode()).isNotZero();
         assertThat(drift.output())
                 .contains("deploy/orders/manifests is up to date.")

@@ -74,8 +74,13 @@ class ImportIT {
         Files.copy(objects, folder.resolve("running.yaml"));
         String goal = "io.github.kafkak8s:kafka-k8s-maven-plugin:" + System.getProperty("projectVersion") + ":import";
 
+        assertThat(MavenRun.of(folder, goal).output())
+                .contains(
+                        "-Dkafka-k8s.from=running.yaml", "sh target/kafka-k8s-docs/collect.sh NAMESPACE >running.yaml");
+        assertThat(folder.resolve("target/kafka-k8s-docs/collect.sh"))
+                .hasSameTextualContentAs(MavenRun.root().resolve("docs/collect.sh"));
         assertThat(MavenRun.of(folder, goal, FROM).output()).contains("; } >meta.txt");
-        assertThat(folder.toFile().list()).containsExactly("running.yaml");
+        assertThat(folder.toFile().list()).containsExactlyInAnyOrder("running.yaml", "target");
 
         MavenRun run = MavenRun.of(folder, goal, FROM, "-Dkafka-k8s.mirror");
         assertThat(run.exitCode()).as(run.output()).isZero();

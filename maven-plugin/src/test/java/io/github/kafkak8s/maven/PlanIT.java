@@ -81,7 +81,9 @@ class PlanIT {
 
     @Test
     void aPullRequestIsComparedWithItsTarget() throws IOException {
-        MavenRun same = plan();
+        MavenRun same = plan("-Dkafka-k8s.failOn=none", "-Dkafka-k8s.planfiles=plan.md");
+        assertThat(same.output())
+                .contains("kafka-k8s.planfiles is not a parameter, so it has no effect. Did you mean \"planFiles\"?");
         assertThat(same.exitCode()).isZero();
         assertThat(same.output()).contains("payments (PaymentsKafka): nothing changes.");
 
@@ -97,7 +99,10 @@ class PlanIT {
                 .contains("payments (PaymentsKafka): rolling-restart, old: one-way. The build fails because of");
         assertThat(project.resolve("plan.md"))
                 .content()
-                .contains("| rolling-restart | StatefulSet `payments-broker` |")
+                .contains(
+                        "| rolling-restart | payments-broker: its 3 pods restart",
+                        "Etc/UTC -> Europe/Berlin",
+                        "### Summary")
                 .contains(
                         "### audit (AuditKafka)", "No earlier manifests were found, so this plan is for a new cluster.")
                 .contains("### old", "tools that prune delete the whole cluster");

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The project of README.md, whose POM is in docs/maven-plugin.md. The archetype creates the same files. */
+/** The project of README.md, whose POM is in docs/maven-plugin.md. The goal init and the archetype create the same files. */
 class ReadmeIT {
     /** The name of a file, a colon, and its text. */
     private static final Pattern FILE = Pattern.compile("`([\\w./]+)`:\n\n```\\w+\n(.+?)```", Pattern.DOTALL);
@@ -20,23 +20,44 @@ class ReadmeIT {
     @TempDir
     Path folder;
 
-    private static Map<String, String> shown() throws IOException {
-        String pages = Files.readString(MavenRun.root().resolve("README.md"))
-                + Files.readString(MavenRun.root().resolve("docs/maven-plugin.md"));
-        return FILE.matcher(pages).results().collect(Collectors.toMap(file -> file.group(1), file -> file.group(2)));
+    /** The files that pages show, text by path. */
+    static Map<String, String> shown(String... pages) throws IOException {
+        StringBuilder text = new StringBuilder();
+        for (String page : pages) {
+            text.append(Files.readString(MavenRun.root().resolve(page)));
+        }
+        return FILE.matcher(text).results().collect(Collectors.toMap(file -> file.group(1), file -> file.group(2)));
     }
 
-    private void createProject() throws IOException {
-        for (Map.Entry<String, String> file : shown().entrySet()) {
-            Path path = folder.resolve(file.getKey());
-            Files.createDirectories(path.getParent());
-            Files.writeString(path, file.getValue());
-        }
+    /** Runs the command of README.md that creates a project. */
+    static void createProject(Path folder) throws IOException {
+        String goal = "io.github.kafkak8s:kafka-k8s-maven-plugin:" + System.getProperty("projectVersion") + ":init";
+        assertThat(MavenRun.root().resolve("README.md")).content().contains("mvn -ntp " + goal + "\n");
+        MavenRun init = MavenRun.of(Files.createDirectories(folder), goal);
+        assertThat(init.exitCode()).as(init.output()).isZero();
+        assertThat(init.output()).doesNotContain("[WARNING]");
+    }
+
+    @Test
+    void theNewProjectIsWhatThePagesShow() throws IOException {
+        createProject(folder);
+
+        assertThat(SampleProject.read(folder))
+                .containsAllEntriesOf(shown("README.md", "docs/maven-plugin.md"))
+                .containsOnlyKeys(
+                        ".gitattributes",
+                        ".gitignore",
+                        ".mvn/jvm.config",
+                        "pom.xml",
+                        "src/main/java/com/example/MyKafka.java");
+        assertThat(MavenRun.root().resolve("docs/repository.md"))
+                .content()
+                .contains(Files.readString(folder.resolve(".gitattributes")));
     }
 
     @Test
     void theStepsBeforeProductionAreNotRefused() throws IOException, InterruptedException {
-        createProject();
+        createProject(folder);
         assertThat(MavenRun.withoutCharts(folder, "kafka-k8s:generate").exitCode())
                 .isZero();
         String readme = Files.readString(MavenRun.root().resolve("README.md"));
@@ -61,10 +82,13 @@ class ReadmeIT {
 
     @Test
     void itRenders() throws IOException {
-        createProject();
+        createProject(folder);
 
         MavenRun generate = MavenRun.withoutCharts(folder, "kafka-k8s:generate");
         assertThat(generate.exitCode()).as(generate.output()).isZero();
+        assertThat(generate.output())
+                .doesNotContain("[WARNING]")
+                .contains("Apply    kubectl apply --server-side -k deploy/my-kafka/manifests");
         assertThat(folder.resolve("deploy/my-kafka/manifests/kustomization.yaml"))
                 .exists();
         // An image of one's own would end the first try.
@@ -89,8 +113,8 @@ class ReadmeIT {
                 "-DarchetypeVersion=" + System.getProperty("projectVersion"));
 
         assertThat(archetype.exitCode()).as(archetype.output()).isZero();
+        createProject(folder.resolve("by-init"));
         assertThat(SampleProject.read(folder.resolve("my-kafka")))
-                .containsExactlyInAnyOrderEntriesOf(shown())
-                .containsOnlyKeys("src/main/java/com/example/MyKafka.java", "pom.xml");
+                .isEqualTo(SampleProject.read(folder.resolve("by-init")));
     }
 }

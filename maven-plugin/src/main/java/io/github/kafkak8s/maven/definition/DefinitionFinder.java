@@ -1,5 +1,8 @@
 package io.github.kafkak8s.maven.definition;
 
+import io.github.kafkak8s.definitions.Definition;
+import io.github.kafkak8s.definitions.DefinitionCall;
+import io.github.kafkak8s.definitions.DefinitionException;
 import io.github.kafkak8s.model.KafkaClusterDefinition;
 import java.io.File;
 import java.io.IOException;

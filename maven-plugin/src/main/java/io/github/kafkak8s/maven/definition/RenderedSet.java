@@ -1,5 +1,6 @@
 package io.github.kafkak8s.maven.definition;
 
+import io.github.kafkak8s.definitions.Definition;
 import io.github.kafkak8s.layout.Layout;
 import java.util.List;
 import java.util.stream.Collectors;

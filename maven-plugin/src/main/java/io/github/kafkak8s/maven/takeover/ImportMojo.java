@@ -1,6 +1,9 @@
 package io.github.kafkak8s.maven.takeover;
 
-import io.github.kafkak8s.maven.parameters.Parameters;
+import io.github.kafkak8s.goals.Command;
+import io.github.kafkak8s.goals.Manual;
+import io.github.kafkak8s.goals.Parameters;
+import io.github.kafkak8s.maven.starter.Starter;
 import io.github.kafkak8s.output.OutputException;
 import io.github.kafkak8s.output.TextFiles;
 import io.github.kafkak8s.takeover.Import;
@@ -10,12 +13,13 @@ import io.github.kafkak8s.takeover.input.KubernetesObjects;
 import io.github.kafkak8s.yaml.ForeignYaml;
 import java.io.File;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Properties;
 import java.util.Set;
 import java.util.TreeMap;
-import javax.lang.model.SourceVersion;
 import org.apache.maven.plugin.AbstractMojo;
 import org.apache.maven.plugin.MojoExecutionException;
 import org.apache.maven.plugin.MojoFailureException;
@@ -89,16 +93,19 @@ public class ImportMojo extends AbstractMojo {
 
     @Override
     public void execute() throws MojoExecutionException, MojoFailureException {
+        Path build = project.getFile() == null
+                ? workingDirectory.toPath().resolve("target")
+                : Path.of(project.getBuild().getDirectory());
+        Manual manual =
+                new Manual(build, new Command(workingDirectory.toPath(), "mvn kafka-k8s:generate", new Properties()));
         // Maven would only say that a required parameter is missing.
         if (from == null && topics == null) {
             throw new MojoFailureException(
-                    "kafka-k8s.from is not set. Run the following command with the script docs/collect.sh of kafka-k8s, then run"
-                            + " import again with -Dkafka-k8s.from=running.yaml:\n\nsh collect.sh NAMESPACE >running.yaml");
+                    manual.linked(
+                            "kafka-k8s.from is not set. Run the following command, then run"
+                                    + " import again with -Dkafka-k8s.from=running.yaml:\n\nsh docs/collect.sh NAMESPACE >running.yaml"));
         }
-        if (!SourceVersion.isName(packageName)) {
-            throw new MojoFailureException("kafka-k8s.package: \"" + packageName
-                    + "\" is not a valid Java package name. Use e.g. com.example.kafka.");
-        }
+        Starter.checkPackage(packageName);
         if (!environment.matches("([a-z0-9]([a-z0-9-]*[a-z0-9])?)?")) {
             throw new MojoFailureException(
                     "kafka-k8s.environment: \"" + environment
@@ -121,10 +128,11 @@ public class ImportMojo extends AbstractMojo {
                     .or(() -> cluster.flatMap(Import.Result::topics));
             Map<String, String> files = new TreeMap<>();
             if (project.getFile() == null) {
-                files.put("pom.xml", NewPom.of(packageName, name, pluginVersion));
-                if (Files.notExists(folder.root().resolve(".gitignore"))) {
-                    files.put(".gitignore", "/target/\n/running.yaml\n/meta.txt\n/topics.txt\n");
-                }
+                files.putAll(Starter.project(packageName, name, pluginVersion));
+                files.merge(".gitignore", "/running.yaml\n/meta.txt\n/topics.txt\n", String::concat);
+                files.keySet()
+                        .removeIf(file -> file.startsWith(".")
+                                && Files.exists(folder.root().resolve(file)));
             }
             cluster.ifPresent(result -> {
                 files.put(source(folder, result.className()), result.source());
@@ -133,20 +141,20 @@ public class ImportMojo extends AbstractMojo {
             running.ifPresent(result -> files.put(source(folder, result.className()), result.source()));
             TextFiles.write(folder.root(), files);
             cluster.ifPresent(result -> {
-                result.warnings().forEach(getLog()::warn);
+                result.warnings().forEach(warning -> getLog().warn(manual.linked(warning)));
                 getLog().info("Wrote the description to " + source(folder, result.className())
                         + ". Next, follow the steps in "
                         + result.files().keySet().stream()
                                 .filter(file -> file.endsWith(".md"))
                                 .findFirst()
                                 .orElseThrow()
-                        + ".");
+                        + manual.linked(". The pages that it names are next to docs/takeover.md."));
             });
             running.ifPresent(result -> getLog().info("Wrote the topics to " + source(folder, result.className())
                     + ". Once the new pods run, add .topics(" + result.className()
                     + ".all()) to the description, in place of any other topics(…)."));
         } catch (ImportException e) {
-            throw new MojoFailureException(e.getMessage(), e);
+            throw new MojoFailureException(manual.linked(e.getMessage()), e);
         } catch (OutputException e) {
             throw new MojoExecutionException(e.getMessage(), e);
         }

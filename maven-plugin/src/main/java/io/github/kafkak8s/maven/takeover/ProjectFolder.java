@@ -17,7 +17,7 @@ record ProjectFolder(Path root, String sources, String output) {
                 root, within(root, Path.of(project.getBuild().getSourceDirectory())), within(root, output));
     }
 
-    /** A project that gets a {@link NewPom}. */
+    /** A project that gets the POM of the archetype. */
     static ProjectFolder created(Path root) {
         return new ProjectFolder(root, "src/main/java", "deploy");
     }

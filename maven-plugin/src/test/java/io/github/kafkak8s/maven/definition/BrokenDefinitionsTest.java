@@ -2,6 +2,8 @@ package io.github.kafkak8s.maven.definition;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.kafkak8s.definitions.Definition;
+import io.github.kafkak8s.definitions.DefinitionException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

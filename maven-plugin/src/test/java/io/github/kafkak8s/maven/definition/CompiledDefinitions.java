@@ -3,6 +3,8 @@ package io.github.kafkak8s.maven.definition;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.github.kafkak8s.definitions.Definition;
+import io.github.kafkak8s.definitions.DefinitionException;
 import java.io.File;
 import java.io.IOException;
 import java.io.StringWriter;

@@ -3,6 +3,7 @@ package io.github.kafkak8s.maven.definition;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.github.kafkak8s.definitions.Definition;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

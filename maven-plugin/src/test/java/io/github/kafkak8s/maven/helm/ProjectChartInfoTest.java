@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.kafkak8s.chart.ChartInfo.Maintainer;
+import io.github.kafkak8s.goals.GoalException;
 import java.util.Optional;
 import org.apache.maven.model.Developer;
-import org.apache.maven.plugin.MojoExecutionException;
 import org.apache.maven.project.MavenProject;
 import org.junit.jupiter.api.Test;
 
@@ -14,7 +14,7 @@ class ProjectChartInfoTest {
     private final MavenProject project = new MavenProject();
 
     @Test
-    void takesVersionAndDevelopersOfThePom() throws MojoExecutionException {
+    void takesVersionAndDevelopersOfThePom() {
         project.setVersion("1.2-SNAPSHOT");
         developer("jane", "Jane Doe", "jane@example.com", "https://example.com/jane");
         developer("joe", null, " ", null);
@@ -37,7 +37,7 @@ class ProjectChartInfoTest {
         project.setVersion("${revision}");
 
         assertThatThrownBy(() -> ProjectChartInfo.of(project))
-                .isInstanceOf(MojoExecutionException.class)
+                .isInstanceOf(GoalException.class)
                 .hasMessageStartingWith("project version: \"${revision}\" cannot become the version of a Helm chart: ");
     }
 

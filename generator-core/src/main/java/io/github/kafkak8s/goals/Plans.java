@@ -1,0 +1,166 @@
+package io.github.kafkak8s.goals;
+
+import io.github.kafkak8s.changes.Changes;
+import io.github.kafkak8s.changes.ClaimTemplates;
+import io.github.kafkak8s.changes.finding.Effect;
+import io.github.kafkak8s.changes.finding.Findings;
+import io.github.kafkak8s.changes.running.RunningCluster;
+import io.github.kafkak8s.definitions.Definition;
+import io.github.kafkak8s.folders.ChangeReport;
+import io.github.kafkak8s.folders.RenderedFolders;
+import io.github.kafkak8s.model.KafkaCluster;
+import io.github.kafkak8s.options.Options;
+import io.github.kafkak8s.output.OutputFolder;
+import io.github.kafkak8s.output.ScratchFolder;
+import io.github.kafkak8s.plan.Delivery;
+import io.github.kafkak8s.plan.Plan;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+
+/** The goal plan: it compares each description with what runs. */
+public final class Plans {
+    private final Output output;
+    private final Project project;
+    private final String before;
+
+    private Plans(Output output, String before) {
+        this.output = output;
+        this.project = output.project();
+        this.before = before;
+    }
+
+    /** Compares with {@code before}: a Git revision, a folder, a file or a class name, or null for the output folder. */
+    public static List<Plan> of(Output output, String before) {
+        return new Plans(output, before).plans();
+    }
+
+    private List<Plan> plans() {
+        List<Definition> found = output.found();
+        List<Rendering> renderings = new ArrayList<>(output.manifests());
+        if (before == null) {
+            return plans(renderings, project.output(), output.changes(renderings, project.output()));
+        }
+        RunningManifests running = new RunningManifests(project.base(), before);
+        Optional<Definition> other = found.stream()
+                .filter(definition -> definition.type().getName().equals(before))
+                .findFirst();
+        Optional<Map<String, String>> one =
+                running.ofOneCluster().or(() -> other.map(definition -> definition.manifests(found)));
+        if (one.isPresent()) {
+            renderings.removeIf(rendering -> other.equals(Optional.of(rendering.definition())));
+            return plansSince(one.get(), running, renderings);
+        }
+        if (running.isFolder()) {
+            RenderedFolders old =
+                    new RenderedFolders(running.path(), project.output().version());
+            ChangeReport report = output.changes(renderings, old);
+            if (report.isOfNewClusters()) {
+                throw nothing();
+            }
+            return plans(renderings, old, report);
+        }
+        // In an older revision, all clusters may be new.
+        try (ScratchFolder copy =
+                ScratchFolder.of(running.ofRevision(project.output().directory()))) {
+            RenderedFolders old =
+                    new RenderedFolders(copy.path(), project.output().version());
+            return plans(renderings, old, output.changes(renderings, old));
+        }
+    }
+
+    /** Also for clusters that were rendered in the old folders, and are no more. */
+    private List<Plan> plans(List<Rendering> renderings, RenderedFolders old, ChangeReport report) {
+        List<Plan> plans = new ArrayList<>();
+        for (Rendering rendering : renderings) {
+            String title = rendering.definition().title();
+            plans.add(report.replaced(title)
+                    .map(running -> plan(rendering, delivery(rendering, false), running, rendering.files(), report))
+                    .orElseGet(() -> Plan.ofNew(title, delivery(rendering, false), rendering.files())));
+        }
+        plans.addAll(removed(old, report));
+        report.warnOfUnused(project.log());
+        return plans;
+    }
+
+    /** Of the clusters that update what one runs. */
+    private List<Plan> plansSince(Map<String, String> running, RunningManifests source, List<Rendering> renderings) {
+        if (!RunningCluster.of(Changes.readable(running, Map.of())).isComplete()) {
+            throw new GoalException("kafka-k8s.before: " + before
+                    + " is incomplete. A StatefulSet or its ConfigMap is missing or unreadable."
+                    + " Export or generate the manifests again.");
+        }
+        ChangeReport report = output.newReport();
+        List<Plan> plans = new ArrayList<>();
+        for (Rendering rendering : renderings) {
+            if (Changes.isUpdate(running, rendering.files())) {
+                // As "helm upgrade" does. For a folder, they are as "generate" writes them.
+                SortedMap<String, String> files =
+                        source.isFolder() ? rendering.files() : ClaimTemplates.kept(running, rendering.files());
+                report.add(rendering.definition(), running, Changes.between(running, files));
+                plans.add(plan(rendering, delivery(rendering, source.isFile()), running, files, report));
+            }
+        }
+        if (plans.isEmpty()) {
+            throw nothing();
+        }
+        report.warnOfUnused(project.log());
+        return plans;
+    }
+
+    private GoalException nothing() {
+        return new GoalException("kafka-k8s.before: " + before
+                + " contains nothing to compare with. None of its StatefulSets has the same namespace and name as a StatefulSet"
+                + " of this module.");
+    }
+
+    /** Clusters that were rendered there, and are no more. */
+    private List<Plan> removed(RenderedFolders old, ChangeReport report) {
+        List<Plan> plans = new ArrayList<>();
+        for (String cluster : project.left(old, output.found())) {
+            Map<String, String> files =
+                    new OutputFolder(old.directory().resolve(cluster).resolve("manifests")).committed();
+            if (!files.isEmpty() && !Files.exists(project.output().directory().resolve(cluster))) {
+                plans.add(report.isReplaced(files) ? Plan.ofMoved(cluster) : Plan.ofRemoved(cluster, files));
+            }
+        }
+        return plans;
+    }
+
+    private static Plan plan(
+            Rendering rendering,
+            Delivery delivery,
+            Map<String, String> running,
+            SortedMap<String, String> files,
+            ChangeReport report) {
+        String title = rendering.definition().title();
+        Findings findings = new Findings();
+        rendering
+                .folder()
+                .edited(rendering.files())
+                .ifPresent(why -> findings.first(Effect.NONE, "generate refuses this: " + why));
+        if (Options.read(running.getOrDefault(Options.FILE, "")).isEmpty()) {
+            findings.note(
+                    Effect.NONE,
+                    "The old state has no " + Options.FILE
+                            + ", so this plan shows only the values of sizes, images, settings, topics and applications.");
+        }
+        return Plan.of(title, delivery, running, files, report.of(title).with(findings.others()));
+    }
+
+    private Delivery delivery(Rendering rendering, boolean isRelease) {
+        KafkaCluster cluster = rendering.definition().cluster();
+        Delivery delivery = isRelease
+                ? Delivery.ofChart(
+                        project.command().name(rendering.path().resolveSibling("chart")),
+                        cluster.name(),
+                        cluster.namespace().name())
+                : Delivery.ofManifests(project.command().name(rendering.path()));
+        return rendering.folder().committed().equals(rendering.files())
+                ? delivery
+                : delivery.after(project.command().generateWithout());
+    }
+}
