@@ -30,7 +30,6 @@
     <module>description</module>
     <module>pod-programs</module>
     <module>generator-core</module>
-    <module>kafka-tests</module>
     <module>archetype</module>
     <module>maven-plugin</module>
   </modules>
@@ -337,6 +336,8 @@
           <artifactId>maven-resources-plugin</artifactId>
           <version>3.3.1</version>
           <configuration>
+            <!-- The archetype has a .gitignore and a .gitattributes. -->
+            <addDefaultExcludes>false</addDefaultExcludes>
             <propertiesEncoding>ISO-8859-1</propertiesEncoding>
           </configuration>
         </plugin>
@@ -388,6 +389,8 @@
           <artifactId>maven-jar-plugin</artifactId>
           <version>3.5.0</version>
           <configuration>
+            <!-- The archetype has a .gitignore and a .gitattributes. -->
+            <addDefaultExcludes>false</addDefaultExcludes>
             <archive>
               <manifest>
                 <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
@@ -398,7 +401,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-source-plugin</artifactId>
-          <version>3.3.1</version>
+          <version>3.4.0</version>
           <executions>
             <execution>
               <!-- IDEs show Javadoc from them. -->
@@ -766,6 +769,88 @@ kind create cluster --kubeconfig target/kubeconfig &amp;&amp; KUBECONFIG=$PWD/ta
                     </requireEnvironmentVariable>
                   </rules>
                 </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <id>not-lean</id>
+      <activation>
+        <property>
+          <name>!lean</name>
+        </property>
+      </activation>
+      <modules>
+        <module>kafka-tests</module>
+      </modules>
+    </profile>
+    <profile>
+      <!-- mvn -Dlean install: only what users need. Maven downloads the libraries of a skipped step, but not those of an unbound one. -->
+      <id>lean</id>
+      <activation>
+        <property>
+          <name>lean</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-enforcer-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>tools</id>
+                <phase>none</phase>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>com.diffplug.spotless</groupId>
+            <artifactId>spotless-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>format</id>
+                <phase>none</phase>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-resources-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default-testResources</id>
+                <phase>none</phase>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <failOnWarning>false</failOnWarning>
+              <proc>none</proc>
+              <annotationProcessorPaths combine.self="override" />
+              <compilerArgs combine.self="override">
+                <arg>-XDstringConcat=inline</arg>
+              </compilerArgs>
+            </configuration>
+            <executions>
+              <execution>
+                <id>default-testCompile</id>
+                <phase>none</phase>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default-test</id>
+                <phase>none</phase>
               </execution>
             </executions>
           </plugin>

@@ -63,6 +63,7 @@ nav:
     - Environments and reviews: docs/repository.md
     - Maven plugin: docs/maven-plugin.md
     - Gradle: docs/gradle.md
+    - A team's repository: docs/team-repository.md
   - Operate:
     - Sizes, upgrades, backups and leaving: docs/operations.md
     - Lost disks and failed updates: docs/recovery.md
