@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # What kafka-k8s:generate costs: whole Maven commands on a copy of a sample, in pairs A B A B…
-# Usage: tools/bench-commands.sh [pairs, default 10] [manifests, the default, chart, jkube, jkube-chart or cdk8s]
+# Usage: tools/bench-commands.sh [pairs, default 10] [manifests, the default, chart, jkube, jkube-chart, jkube-unchanged or cdk8s]
 #   manifests: A  mvn process-classes       compiles the description
 #              B  mvn kafka-k8s:generate    compiles the same and writes the manifests only
 #   chart:     A  mvn kafka-k8s:generate    compiles, and writes the manifests only
@@ -8,6 +8,7 @@
 #   jkube:     A  mvn k8s:resource          Eclipse JKube reads, merges and validates the same objects, which it gets as YAML
 #              B  mvn kafka-k8s:generate-no-fork   makes them from the compiled description
 #   jkube-chart: the same with charts; that of JKube has no values
+#   jkube-unchanged: the same, but B finds the chart of an unchanged description in its output folder
 #   cdk8s:     A  cdk8s synth               the same objects, which are literals of a program in JavaScript; needs Node.js
 #              B  as for jkube
 # MAVEN_OPTS holds for both. The sample is outside of this repository then, so .mvn/jvm.config does not.
@@ -30,7 +31,7 @@ run() {
     rm -rf "${project:?}/$deleted"
     if ! { time (cd "$project" && "$@" > "$work/log" 2>&1); } 2> "$work/time" || [ ! -e "$project/$file" ]; then
         cat "$work/log" >&2
-        echo "$* failed. Is this project installed? mvn -q -DskipTests install" >&2
+        echo "$* failed. Is this project installed? mvn -Dlean install" >&2
         exit 1
     fi
     awk '{ print $2 + $3, $1 }' "$work/time" >> "$work/$name"
@@ -122,13 +123,18 @@ case $what in
         a() { run A jkube target target/jkube/helm "${maven[@]}" k8s:resource k8s:helm; }
         b() { run B sample "$made" "$made/chart/inventory.sha256" "${maven[@]}" kafka-k8s:generate-no-fork; }
         ;;
+    jkube-unchanged)
+        jkube
+        a() { run A jkube target target/jkube/helm "${maven[@]}" k8s:resource k8s:helm; }
+        b() { run B sample "$made/manifests" "$made/manifests/inventory.sha256" "${maven[@]}" kafka-k8s:generate-no-fork; }
+        ;;
     cdk8s)
         a() { run A cdk8s dist dist/payments.k8s.yaml env CDK8S_CHECK_UPGRADE=false node_modules/.bin/cdk8s synth; }
         b() { run B sample "$made" "$made/manifests/inventory.sha256" "${maven[@]}" kafka-k8s:generate-no-fork -Dkafka-k8s.chart=false; }
         cdk8s
         ;;
     *)
-        echo "the second argument is manifests, chart, jkube, jkube-chart or cdk8s, not $what" >&2
+        echo "the second argument is manifests, chart, jkube, jkube-chart, jkube-unchanged or cdk8s, not $what" >&2
         exit 1
         ;;
 esac
