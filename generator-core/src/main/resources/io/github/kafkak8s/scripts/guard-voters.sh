@@ -14,7 +14,8 @@ check_voters() {
   refusal="The data of $POD_NAME belongs to the controllers $noted, but its settings name the controllers $named. Kafka could lose all topics, so the disk is untouched."
   refusal="$refusal If the settings are wrong, revert the change of the controllers, and delete this pod."
 #@if COMBINED
-  refusal="$refusal To add brokers, set voters to $(echo "$noted" | tr , '\n' | grep -c .) in the chart's values or the description."
+#@ A volume that notes more voters may have run with wrong settings. Returning to those would stop the real voters.
+  case $named in "$noted",*) refusal="$refusal To add brokers, set voters to $(echo "$noted" | tr , '\n' | grep -c .) in the chart's values or the description." ;; esac
 #@end
   refusal="$refusal Only if $named have the metadata of all your topics, set the environment variable ACCEPTED_VOTERS=$named."
   [ ! -w /dev/termination-log ] || echo "$refusal" >/dev/termination-log

@@ -132,6 +132,15 @@ class GuardScriptTest {
                 .isZero();
     }
 
+    @Test
+    void aVolumeWithMoreVotersDoesNotAdviseThem() throws IOException, InterruptedException {
+        use();
+
+        assertThat(start(GOOD.coordination(KRaft.combined().voters(1))).output())
+                .contains("belongs to the controllers 0,1,2,")
+                .doesNotContain("set voters");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"1000,1001,1002", "1002, 1000, 1001 "})
     void onlyTheNamedVotersCanBeAccepted(String named) throws IOException, InterruptedException {

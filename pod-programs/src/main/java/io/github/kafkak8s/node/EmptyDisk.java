@@ -142,14 +142,19 @@ final class EmptyDisk {
     /** The running quorum, as its leader describes it. Empty without a leader. */
     private Optional<QuorumInfo> quorum(Peers.Round round) throws InterruptedException {
         List<String> running = running(round, node.isBroker() ? brokers.stream() : voters.others(own));
-        // The request would wait for its timeout without a leader, and a leader needs the vote of another node.
-        if (running.isEmpty()
-                || running(round, voters.others(own)).size()
-                        < Math.min(2, voters.addresses().size() - 1)) {
+        int others = running(round, voters.others(own)).size();
+        // Without a leader, the request waits for its timeout. A leader needs the vote of another node.
+        boolean mayHaveLeader = others >= Math.min(2, voters.addresses().size() - 1);
+        // The exception is the only voter of a cluster that has got more brokers, and thus more voters in its settings.
+        boolean mayBeOnlyVoter = node.isBroker() && others == 1;
+        if (running.isEmpty() || !(mayHaveLeader || mayBeOnlyVoter)) {
             return Optional.empty();
         }
         try (Replication kafka = new Replication(login.admin(node.isBroker(), running))) {
-            return Optional.of(kafka.quorum());
+            return mayHaveLeader
+                    ? Optional.of(kafka.quorum())
+                    : Optional.of(kafka.quorum(Peers.MEMORY.dividedBy(2)))
+                            .filter(quorum -> quorum.voters().size() == 1);
         } catch (ExecutionException | KafkaException noLeader) {
             return Optional.empty();
         }

@@ -30,7 +30,7 @@ final class Peers implements Closeable {
     private static final int TIMEOUT_MILLIS = 5000;
 
     /** A pod that has stopped waiting is silent until Kafka answers. The others must still reach the same conclusion as that pod. */
-    private static final Duration MEMORY = Duration.ofSeconds(20);
+    static final Duration MEMORY = Duration.ofSeconds(20);
 
     private final Greeting own;
     private final Optional<SSLContext> tls;

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Predicate;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.DescribeMetadataQuorumOptions;
 import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.clients.admin.PartitionReassignment;
 import org.apache.kafka.clients.admin.QuorumInfo;
@@ -75,6 +76,12 @@ record Replication(Admin admin) implements AutoCloseable {
     /** Only the leader of the quorum answers this. */
     QuorumInfo quorum() throws ExecutionException, InterruptedException {
         return admin.describeMetadataQuorum().quorumInfo().get();
+    }
+
+    QuorumInfo quorum(Duration timeout) throws ExecutionException, InterruptedException {
+        return admin.describeMetadataQuorum(new DescribeMetadataQuorumOptions().timeoutMs((int) timeout.toMillis()))
+                .quorumInfo()
+                .get();
     }
 
     Map<TopicPartition, PartitionReassignment> moves() throws ExecutionException, InterruptedException {
