@@ -1,5 +1,6 @@
 package io.github.kafkak8s.scripts;
 
+import io.github.kafkak8s.config.NoRestart;
 import io.github.kafkak8s.config.security.InheritedLogins;
 import io.github.kafkak8s.config.security.Jaas;
 import io.github.kafkak8s.config.security.PlainLogins;
@@ -21,6 +22,7 @@ public final class LoginScript {
                 .when("PLAIN_USERS", !listeners.isEmpty())
                 .with("PROVIDER", PlainLogins.PROVIDER)
                 .when("PLAIN_PASSWORDS", !listeners.stream().allMatch(PlainLogins::hasJaasEntry))
+                .with("NO_RESTART", NoRestart.MARK)
                 .with("PLAIN_VARIABLES", plainVariables(listeners))
                 .when("INHERITED_CLIENTS", !clients.isEmpty());
         if (!clients.isEmpty()) {

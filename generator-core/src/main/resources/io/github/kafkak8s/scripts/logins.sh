@@ -9,6 +9,11 @@ printf 'config.providers=%s\n' "${providers}@PROVIDER@" >>"$config"
 #@ Kafka also resolves references in a resolved value, so even a dollar sign must be escaped.
 #@ Only ASCII works: octal escapes end at 255, and the image decides how Java decodes other characters in variables.
 #@ Kafka rejects every login with an empty password.
+#@ Without these two lines, an image that lacks a tool would start with empty passwords.
+@NO_RESTART@ Some images have no printenv.
+printenv() { eval "[ -z \"\${$1+set}\" ] || printf '%s\\n' \"\$$1\""; }
+@NO_RESTART@
+command -v od >/dev/null || { echo "The image has no od, which PLAIN passwords need. Add coreutils or BusyBox to the image." >&2; exit 1; }
 # password VARIABLE PLACE: escapes each byte, so that JAAS reads quotes and line breaks as they are.
 password() {
   bytes=$(printenv "$1" | od -An -v -to1)

@@ -48,6 +48,18 @@ class PlainPasswordsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
+            od sed tail tr | [\\141]
+            sed tail tr    | The image has no od, which PLAIN passwords need. Add coreutils or BusyBox to the image.
+            """)
+    void anImageWithFewTools(String tools, String output) throws IOException, InterruptedException {
+        String image = "cd \"${config%/*}\"; for tool in " + tools
+                + "; do ln -s \"$(command -v $tool)\" .; done; PATH=$PWD; export PLAIN_PASSWORD_client_a=a\n";
+
+        assertThat(run(image, "")).isEqualTo(output);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
             ''                         | plainusers
             config.providers=          | plainusers
             config.providers=file,dir  | file,dir,plainusers
