@@ -44,12 +44,12 @@ final class Applications {
     private final Map<String, String> newPasswords = new ConcurrentHashMap<>();
 
     /** Reads the existing ACLs, SCRAM credentials and quotas from Kafka. */
-    Applications(Admin admin, Secrets secrets, Report report) {
+    Applications(Admin admin, Secrets secrets, Report report, int patienceSeconds) {
         this.secrets = secrets;
         this.report = report;
         this.acls = acls(admin, report);
         this.managed = acls == null ? Set.of() : acls.managed();
-        this.passwords = new Passwords(admin, report);
+        this.passwords = new Passwords(admin, report, patienceSeconds);
         this.quotas = new Quotas(admin, report);
     }
 

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ScramCredentialInfo;
 import org.apache.kafka.clients.admin.ScramMechanism;
@@ -19,6 +20,7 @@ import org.apache.kafka.clients.admin.UserScramCredentialAlteration;
 import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.errors.SaslAuthenticationException;
+import org.apache.kafka.common.errors.SslAuthenticationException;
 import org.apache.kafka.common.errors.UnsupportedSaslMechanismException;
 
 /** The SCRAM credentials in Kafka. Kafka never returns a password, so only a login shows whether a password is correct. */
@@ -29,15 +31,21 @@ final class Passwords {
 
     private static final String LOGIN_MILLIS = "20000";
     private static final long POLL_MILLIS = 50;
+    private static final long RETRY_MILLIS = 5000;
+    /** The factor by which the wait is extended for a certificate: the kubelet and then the broker each look for it once a minute. */
+    private static final int CERTIFICATE_PATIENCE = 3;
     /** SCRAM-SHA-512 changes last. Its login decides whether a password is set, so the next run completes an interrupted change. */
     private static final List<ScramMechanism> MECHANISMS = List.of(SCRAM_SHA_256, SCRAM_SHA_512);
 
     private final Admin admin;
     private final Report report;
+    private final long certificateDeadline;
     private final Map<String, Set<ScramMechanism>> found = new HashMap<>();
 
     /** Reads which users have credentials, and for which mechanisms. */
-    Passwords(Admin admin, Report report) {
+    Passwords(Admin admin, Report report, int patienceSeconds) {
+        this.certificateDeadline =
+                System.nanoTime() + TimeUnit.SECONDS.toNanos((long) CERTIFICATE_PATIENCE * patienceSeconds);
         this.admin = admin;
         this.report = report;
         for (var user : Answers.get(admin.describeUserScramCredentials().all()).values()) {
@@ -78,7 +86,32 @@ final class Passwords {
         return mechanisms(user).equals(List.of(SCRAM_SHA_256)) && logsIn(settings);
     }
 
-    private static boolean logsIn(Map<String, String> client) throws InterruptedException {
+    /** After a change of the bootstrap address, the brokers show their old certificate until they have loaded the new one. */
+    private boolean logsIn(Map<String, String> client) throws InterruptedException {
+        for (boolean isFirst = true; ; isFirst = false) {
+            try {
+                return triesLogin(client);
+            } catch (SslAuthenticationException e) {
+                if (!lacksHost(e) || System.nanoTime() - certificateDeadline >= 0) {
+                    throw e;
+                }
+                if (isFirst) {
+                    report.say(
+                            "waiting: the brokers' certificate lacks the name in " + client.get("bootstrap.servers"));
+                }
+                Thread.sleep(RETRY_MILLIS);
+            }
+        }
+    }
+
+    /** The JDK has no exception of its own for this. */
+    private static boolean lacksHost(Throwable thrown) {
+        return thrown != null
+                && (String.valueOf(thrown.getMessage()).contains("No subject alternative")
+                        || lacksHost(thrown.getCause()));
+    }
+
+    private static boolean triesLogin(Map<String, String> client) throws InterruptedException {
         Map<String, Object> settings = new HashMap<>(client);
         settings.put("default.api.timeout.ms", LOGIN_MILLIS);
         settings.put("request.timeout.ms", LOGIN_MILLIS);

@@ -98,9 +98,9 @@ public final class Provisioner {
             try (Admin admin = Admin.create(settings)) {
                 attempt(() -> new Topics(admin, report, Files.exists(file("REBALANCING"))).provision(topics));
                 attempt(() -> {
-                    Secrets secrets =
-                            applications.isEmpty() ? null : new Secrets(api, account, report.verifies() ? 0 : patience);
-                    new Applications(admin, secrets, report).provision(applications);
+                    int seconds = report.verifies() ? 0 : patience;
+                    Secrets secrets = applications.isEmpty() ? null : new Secrets(api, account, seconds);
+                    new Applications(admin, secrets, report, seconds).provision(applications);
                 });
                 attempt(() -> new Features(admin, report, patience).provision(file("FEATURES")));
             }
