@@ -7,15 +7,19 @@ import io.github.kafkak8s.model.KafkaCluster;
 import io.github.kafkak8s.model.listener.Certificates;
 import io.github.kafkak8s.model.listener.Listener;
 import io.github.kafkak8s.model.listener.Tokens;
+import io.github.kafkak8s.model.provisioning.Topic;
 import io.github.kafkak8s.resources.ClusterResources;
 import io.github.kafkak8s.yaml.Yaml;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What {@code generate} and {@code plan} warn of, the notes of a chart say too. */
 class NotesWarningsTest {
@@ -104,6 +108,57 @@ class NotesWarningsTest {
                 .doesNotContain("NUM_PARTITIONS", "env.TZ");
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            config: {log.retention.hours: 24}       | kafka-broker: log.retention.ms falls from 604800000 to 86400000.
+            config: {max.connections.per.ip: 10}    | kafka-broker: max.connections.per.ip falls from 2147483647 to 10.
+            config: {message.max.bytes: 2000000}    |
+            config: {log.retention.ms: -1}          |
+            topics: [{name: a, deleted: true}]      | a Job deletes the topic a and all its records.
+            topics: [{name: a, partitions: 6}]      | topic a: retention.ms falls from unlimited to 604800000.
+            topics: [{name: b, partitions: 2}]      | topic b: partitions falls from 3 to 2.
+            topics: [{name: b, config: {max.message.bytes: 2000}}] | topic b: max.message.bytes falls from 1048588 to 2000.
+            topics: [{name: b, partitions: 4}, {name: c, config: {retention.ms: 60000}}] |
+            """)
+    void lowerLimitsAndDeletedTopics(String values, String warning) throws IOException {
+        KafkaCluster running = ChartBases.all()
+                .get(READY)
+                .topics(
+                        Topic.named("a").partitions(6).config("retention.ms", "-1"),
+                        Topic.named("b").partitions(3));
+        String notes = notes(
+                KnownObjects.in(
+                        ChartFolder.files(READY), ClusterResources.of(running).objects()),
+                values);
+
+        assertThat(List.of(notes.split("Warning: ", -1)))
+                .hasSize(warning == null ? 1 : 2)
+                .last()
+                .matches(last -> warning == null || last.startsWith(warning));
+    }
+
+    @Test
+    void anImageOfAnotherNameHidesItsVersion() throws IOException {
+        Map<String, String> chart = ChartFolder.files(READY);
+
+        assertThat(notes(chart, "image: {repository: team/broker, tag: 3.9.1}"))
+                .contains("Warning: the name and tag of the image team/broker do not show its Kafka version");
+        assertThat(notes(chart, "image: {repository: team/kafka, tag: 4.3.1}")).doesNotContain("Warning");
+    }
+
+    @Test
+    void aSuperUserWithPlainNeedsNoScramPassword() throws IOException {
+        String values = """
+                tls: {enabled: true, generated: true}
+                plainUsers: {names: [root], existingSecret: plain}
+                superUsers: [%s]
+                """;
+
+        assertThat(notes(ChartFolder.files(READY), values.formatted("root"))).doesNotContain("Create each SCRAM user");
+        assertThat(notes(ChartFolder.files(READY), values.formatted("root, other")))
+                .contains("Create each SCRAM user");
+    }
+
     @Test
     void aNewHostRestartsContainersLater() throws IOException {
         Combination running = SwitchPositions.set(
@@ -126,6 +181,8 @@ class NotesWarningsTest {
 
         assertThat(notes(files, OUTSIDE.formatted("bootstrapHost: entrance")))
                 .contains("A Job creates a new certificate for entrance.example.com. Within a week,");
+        assertThat(notes(files, OUTSIDE.formatted("") + "service: {name: events}"))
+                .contains("A Job creates a new certificate for events, events.kafka, ");
         assertThat(notes(files, OUTSIDE.formatted("bootstrapHost: ''"))).doesNotContain("new certificate", "Warning");
     }
 

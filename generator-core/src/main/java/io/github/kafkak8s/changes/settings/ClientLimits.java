@@ -9,38 +9,46 @@ import io.github.kafkak8s.yaml.Part;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedMap;
-import java.util.TreeMap;
 
 /** Settings with which Kafka turns away clients that work today, or gives them less than they rely on. */
-final class ClientLimits {
-    /** What a lower value does, by the key of the brokers' setting. */
-    private static final SortedMap<String, String> LOWER = new TreeMap<>(Map.of(
-            "log.cleaner.delete.retention.ms", "Slow consumers of compacted topics can then miss deletions.",
-            "max.connections", "Clients beyond this limit cannot connect.",
-            "max.connections.per.ip", "Clients beyond this limit cannot connect.",
-            "message.max.bytes", "Kafka then rejects larger records.",
-            "min.insync.replicas", "Acknowledged records then survive the loss of fewer brokers.",
-            "socket.request.max.bytes", "Kafka then rejects larger requests."));
-
-    /** The keys of the same settings in a topic. */
-    private static final Map<String, String> OF_TOPICS = Map.of(
-            "log.cleaner.delete.retention.ms", "delete.retention.ms",
-            "message.max.bytes", "max.message.bytes",
-            "min.insync.replicas", "min.insync.replicas");
+public final class ClientLimits {
+    /** The limits that the plan and a chart's notes both compare. */
+    public static final List<Limit> ALL = List.of(
+            new Limit(
+                    "log.cleaner.delete.retention.ms",
+                    "delete.retention.ms",
+                    "Slow consumers of compacted topics can then miss deletions."),
+            new Limit("max.connections", "", "Clients beyond this limit cannot connect."),
+            new Limit("max.connections.per.ip", "", "Clients beyond this limit cannot connect."),
+            new Limit("message.max.bytes", "max.message.bytes", "Kafka then rejects larger records."),
+            new Limit(
+                    "min.insync.replicas",
+                    "min.insync.replicas",
+                    "Acknowledged records then survive the loss of fewer brokers."),
+            new Limit("socket.request.max.bytes", "", "Kafka then rejects larger requests."));
 
     private static final List<String> TLS = List.of("ssl.cipher.suites", "ssl.enabled.protocols");
+
+    /**
+     * A setting that is a limit.
+     *
+     * @param key of the brokers' setting
+     * @param ofTopics the key of the same setting in a topic; empty if topics have none
+     * @param effect what a lower value does
+     */
+    public record Limit(String key, String ofTopics, String effect) {}
 
     private ClientLimits() {}
 
     static void ofBrokers(RunningCluster after, RunningSet was, RunningSet is, Findings findings) {
-        LOWER.forEach((key, effect) -> {
+        for (Limit limit : ALL) {
+            String key = limit.key();
             // SettingChanges explains min.insync.replicas, which brokers may ignore.
             if (!key.equals("min.insync.replicas")
                     && number(after, is.settings(), key) < number(after, was.settings(), key)) {
-                findings.note(Effect.ONE_WAY, is.name() + ": " + key + " gets a lower value. " + effect);
+                findings.note(Effect.ONE_WAY, is.name() + ": " + key + " gets a lower value. " + limit.effect());
             }
-        });
+        }
         for (String key : TLS) {
             List<String> now = List.of(is.setting(key).split(" *, *", -1));
             if (!is.setting(key).isEmpty()
@@ -55,16 +63,13 @@ final class ClientLimits {
     /** Compares the settings of a topic that both renderings have. Where the topic has none, the brokers' setting applies. */
     static void ofTopic(
             RunningCluster after, String path, Part old, Part now, Map<String, String> brokers, Findings findings) {
-        LOWER.forEach((key, effect) -> {
-            String own = OF_TOPICS.get(key);
-            if (own == null) {
-                return;
-            }
-            long standard = number(after, brokers, key);
+        for (Limit limit : ALL) {
+            String own = limit.ofTopics();
+            long standard = number(after, brokers, limit.key());
             if (LossySettings.number(now.texts(), own, standard) < LossySettings.number(old.texts(), own, standard)) {
-                findings.note(Effect.ONE_WAY, path + ": " + own + " gets a lower value. " + effect);
+                findings.note(Effect.ONE_WAY, path + ": " + own + " gets a lower value. " + limit.effect());
             }
-        });
+        }
     }
 
     private static long number(RunningCluster cluster, Map<String, String> settings, String key) {

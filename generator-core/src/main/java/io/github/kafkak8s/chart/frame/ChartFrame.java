@@ -29,6 +29,7 @@ public final class ChartFrame {
             "templates/_changes.tpl",
             "templates/_clients.tpl",
             "templates/_connections.tpl",
+            "templates/_losses.tpl",
             "templates/_helpers.tpl",
             "templates/_limits.tpl",
             "templates/_logins.tpl",

@@ -59,7 +59,7 @@ config.{{ index $pair 0 }}: {{ $minimum }} is not less than {{ index $pair 1 }},
 {{- end }}
 {{- $image := printf "%s:%s" .Values.image.repository (.Values.image.tag | default "") }}
 {{- if and (regexMatch "[= anyKafka =]" $image) (not (regexMatch "[= sameKafka =]" $image)) }}
-image.tag: {{ $image }} cannot read the configuration files of this chart, which is for Kafka [= cluster.version() =]. Use a chart for the image's Kafka version. The ready-made charts are charts/kafka and charts/kafka-3
+image.tag: {{ $image }} cannot read the configuration files of this chart, which is for Kafka [= cluster.version() =]. Use a chart for the image's Kafka version[= ". The ready-made charts are charts/kafka and charts/kafka-3" if cluster.chartSwitches() else "" =]
 {{- end }}
 [% if otherLayout %]
 {{- if regexMatch "[= otherLayout =]" .Values.image.repository }}

@@ -102,6 +102,7 @@ Argument: the root.
 {{- /* For NOTES.txt. */}}
 {{- $_ := include "[= prefix =].restarts" (dict "before" $before "after" $after) | set . "restarts" }}
 {{- $_ := include "[= prefix =].loginNotes" (list $before $after) | set . "loginNotes" }}
+{{- $_ := include "[= prefix =].losses" (list . $before $after) | set . "losses" }}
 [% if layout.isWithKRaft() and (generatesCertificates or helm.isSwitch("tls.enabled")) %]
 {{- $_ := include "[= prefix =].newHosts" . | set . "newHosts" }}
 [% endif %]
