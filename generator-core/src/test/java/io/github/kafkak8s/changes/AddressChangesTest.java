@@ -5,6 +5,7 @@ import static io.github.kafkak8s.changes.ChangesFixture.changes;
 import static io.github.kafkak8s.changes.ChangesFixture.tokens;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.kafkak8s.changes.finding.Effect;
 import io.github.kafkak8s.changes.finding.Finding;
 import io.github.kafkak8s.model.Brokers;
 import io.github.kafkak8s.model.KafkaCluster;
@@ -30,6 +31,10 @@ class AddressChangesTest {
         assertThat(said(outside(TEMPLATE), more))
                 .contains("Secret tls: its certificate must also be valid for k3.example.com.")
                 .doesNotContain("advertise", "start.sh");
+        assertThat(ChangesFixture.changes(outside(TEMPLATE), more).others())
+                .filteredOn(finding -> finding.text().startsWith("Secret tls:"))
+                .singleElement()
+                .matches(finding -> finding.effect() == Effect.ONE_WAY);
     }
 
     @Test

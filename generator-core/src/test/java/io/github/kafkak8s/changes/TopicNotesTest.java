@@ -31,22 +31,23 @@ class TopicNotesTest {
     void changesThatClientsOrTheJobNotice() {
         KafkaCluster before = CLUSTER.topics(ORDERS, Topic.named("old"), Topic.named("left"));
 
-        assertThat(notes(
-                        before,
-                        CLUSTER.topics(
-                                ORDERS.partitions(12).replicationFactor(1),
-                                Topic.named("old").deleted())))
+        assertThat(notes(before, CLUSTER.topics(ORDERS.partitions(12), Topic.named("old").deleted())))
                 .containsExactly(
                         "topics[old]: the Job deletes this topic and all its records. You cannot undo this.",
                         "topics[orders].partitions: changes from 6 to 12. New records may then go to a different"
                                 + " partition than older records with the same key, and be consumed out of order.",
-                        "topics[orders].replicationFactor: changes from 3 to 1. Without rebalancing, the Job cannot change the"
-                                + " replication factor, and will fail. Add provisioning(p -> p.rebalancing(Size.mebibytes(50))), or use 3.",
                         "topics[left]: is no longer in the description, but stays in the cluster"
                                 + " unchanged. To delete the topic, add it again with deleted().");
-        assertThat(notes(before, CLUSTER.topics(ORDERS.partitions(3), Topic.named("old"), Topic.named("left"))))
-                .containsExactly("topics[orders].partitions: changes from 6 to 3. Kafka"
-                        + " cannot remove partitions, so the Job will fail. Use 6.");
+    }
+
+    @Test
+    void whatMakesTheJobFailComesBeforeTheUpdate() {
+        assertThat(changes(CLUSTER.topics(ORDERS), CLUSTER.topics(ORDERS.partitions(3).replicationFactor(1))).remedies())
+                .contains(
+                        "topics[orders].partitions: changes from 6 to 3. Kafka"
+                                + " cannot remove partitions, so the Job will fail. Use 6.",
+                        "topics[orders].replicationFactor: changes from 3 to 1. Without rebalancing, the Job cannot change the"
+                                + " replication factor, and will fail. Add provisioning(p -> p.rebalancing(Size.mebibytes(50))), or use 3.");
     }
 
     @Test

@@ -43,8 +43,9 @@ final class CertificateNames {
                 return;
             }
             if (isOfUser) {
+                // Today's clients follow their partitions to new brokers. They need no other new host.
                 findings.first(
-                        Effect.DYNAMIC,
+                        after.brokerPods() > before.brokerPods() ? Effect.ONE_WAY : Effect.DYNAMIC,
                         "Secret " + secret + ": its certificate must also be valid for " + String.join(", ", names)
                                 + ". Otherwise, clients cannot connect to these hosts, and brokers cannot replicate from new brokers.");
             } else if (restartsAfterRenewal(after, secret)) {

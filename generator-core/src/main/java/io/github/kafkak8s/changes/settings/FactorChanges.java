@@ -75,7 +75,7 @@ final class FactorChanges {
 
     private static void change(String start, int was, int is, RunningCluster after, Findings findings) {
         if (after.mover().isEmpty()) {
-            findings.note(
+            findings.first(
                     Effect.DYNAMIC,
                     start + "Without rebalancing, the Job cannot change the replication factor, and will fail. Add "
                             + Replicas.OPTION + ", or use " + was + ".");

@@ -91,11 +91,17 @@ public final class TopicChanges {
             return;
         }
         changed("partitions", old, now, (was, is) -> {
-            String effect = is > was
-                    ? "New records may then go to a different partition than older"
-                            + " records with the same key, and be consumed out of order."
-                    : "Kafka cannot remove partitions, so the Job will fail. Use " + was + ".";
-            findings.note(Effect.ONE_WAY, path + ".partitions: changes from " + was + " to " + is + ". " + effect);
+            String change = path + ".partitions: changes from " + was + " to " + is + ". ";
+            if (is > was) {
+                findings.note(
+                        Effect.ONE_WAY,
+                        change + "New records may then go to a different partition than older"
+                                + " records with the same key, and be consumed out of order.");
+            } else {
+                findings.first(
+                        Effect.ONE_WAY,
+                        change + "Kafka cannot remove partitions, so the Job will fail. Use " + was + ".");
+            }
         });
         if (!old.isEmpty()) {
             LossySettings.effects(effective(brokers, old), effective(brokers, now))
