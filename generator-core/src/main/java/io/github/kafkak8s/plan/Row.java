@@ -69,10 +69,7 @@ record Row(Effect effect, String text) {
                 case JOB_INPUT ->
                     plan.options().stream().anyMatch(option -> option.path().matches("(topics|applications)\\[.*"));
                 case JOB -> !plan.steps().isEmpty();
-                case RESTART ->
-                    notes.stream()
-                            .anyMatch(note -> note.effect() == Effect.ROLLING_RESTART
-                                    && note.text().startsWith(name + ": its "));
+                case RESTART -> notes.stream().anyMatch(note -> note.object().equals("StatefulSet/" + name));
                 case METADATA -> relabelled > MOST_RELABELLED;
                 case OTHER -> false;
             };

@@ -1,7 +1,6 @@
 package io.github.kafkak8s.plan;
 
 import io.github.kafkak8s.changes.finding.Effect;
-import io.github.kafkak8s.changes.finding.Finding;
 import io.github.kafkak8s.changes.finding.Finding.Time;
 import io.github.kafkak8s.changes.running.KafkaCommand;
 import io.github.kafkak8s.layout.Labels;
@@ -33,7 +32,7 @@ public record Step(String text, List<String> commands) {
         plan.findings(Time.FIRST).stream()
                 // The step that waits for a Job also covers the rare case that the Job ran before.
                 .filter(finding ->
-                        !finding.isRare() || jobs.stream().noneMatch(job -> names(finding, " " + job.name())))
+                        jobs.stream().noneMatch(job -> finding.object().equals("Job/" + job.name())))
                 .forEach(finding -> steps.add(new Step(finding.text(), finding.commands())));
         // GitOps tools apply what is committed.
         if (!plan.delivery().generate().isEmpty()) {
@@ -69,11 +68,9 @@ public record Step(String text, List<String> commands) {
 
     /** Whether a finding has its own step for this Job, which says what to do next. */
     private static boolean isAwaited(Part job, Plan plan) {
-        return plan.findings(Time.AFTERWARDS).stream().anyMatch(finding -> names(finding, " job/" + job.name()));
-    }
-
-    private static boolean names(Finding finding, String job) {
-        return finding.commands().stream().anyMatch(command -> command.contains(job));
+        return plan.findings(Time.AFTERWARDS).stream()
+                .flatMap(finding -> finding.commands().stream())
+                .anyMatch(command -> command.contains(" job/" + job.name()));
     }
 
     private static Step await(List<Part> jobs, Plan plan) {

@@ -9,12 +9,9 @@ import java.util.List;
  * @param time when somebody has to act on it
  * @param text whole sentences: what it is about, and what to do
  * @param commands for a shell, in the order in which they are run; often empty
+ * @param object the Job that runs again, as {@code Job/NAME}, or the StatefulSet that restarts; otherwise empty
  */
-public record Finding(Effect effect, Time time, String text, List<String> commands) {
-    /** Begins a step that is rarely needed, and harmless otherwise. */
-    static final String IF_APPLIED_BEFORE =
-            "If you applied this same description before, delete its old Job so that it runs again.";
-
+public record Finding(Effect effect, Time time, String text, List<String> commands, String object) {
     /** When to act. */
     public enum Time {
         /** Before the new manifests are applied: otherwise Kubernetes refuses them, or pods stop. */
@@ -33,6 +30,10 @@ public record Finding(Effect effect, Time time, String text, List<String> comman
         commands = List.copyOf(commands);
     }
 
+    public Finding(Effect effect, Time time, String text, List<String> commands) {
+        this(effect, time, text, commands, "");
+    }
+
     /** Whether somebody has to act before the new manifests are applied, or while applying them. */
     public boolean isRemedy() {
         return time == Time.FIRST || time == Time.APPLYING;
@@ -40,7 +41,7 @@ public record Finding(Effect effect, Time time, String text, List<String> comman
 
     /** Whether it is a step that is rarely needed, and harmless otherwise. */
     public boolean isRare() {
-        return text.startsWith(IF_APPLIED_BEFORE);
+        return time == Time.FIRST && object.startsWith("Job/");
     }
 
     /** Whether a log must make it stand out. */

@@ -27,10 +27,19 @@ public final class Findings {
 
     /** How to run a Job whose name an earlier description may have used. */
     public void runAgain(String namespace, String job, String does) {
-        first(
+        others.add(new Finding(
                 Effect.NONE,
-                Finding.IF_APPLIED_BEFORE + " This Job " + does + ".",
-                "kubectl delete job -n " + namespace + " " + job + " --ignore-not-found");
+                Finding.Time.FIRST,
+                "If you applied this same description before, delete its old Job so that it runs again. This Job "
+                        + does + ".",
+                List.of("kubectl delete job -n " + namespace + " " + job + " --ignore-not-found"),
+                "Job/" + job));
+    }
+
+    /** Why the pods of a StatefulSet restart. */
+    public void restart(String set, String text) {
+        others.add(new Finding(
+                Effect.ROLLING_RESTART, Finding.Time.MEANWHILE, set + ": " + text, List.of(), "StatefulSet/" + set));
     }
 
     /** What the new manifests take over from others. */

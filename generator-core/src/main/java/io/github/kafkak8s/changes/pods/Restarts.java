@@ -38,10 +38,9 @@ public final class Restarts {
                 return;
             }
             int pods = Math.min(was.pods(), is.pods());
-            findings.note(
-                    Effect.ROLLING_RESTART,
-                    was.name() + ": "
-                            + (pods == 1 ? "its pod restarts" : "its " + pods + " pods restart one after another")
+            findings.restart(
+                    was.name(),
+                    (pods == 1 ? "its pod restarts" : "its " + pods + " pods restart one after another")
                             + ", because of changes to " + String.join(", ", reasons) + "." + outage(before, was));
             if (new PodData(after.objects(), is).isInEmptyDirs()) {
                 emptied(before, was, is, findings);
