@@ -3,7 +3,6 @@ package io.github.kafkak8s.changes;
 import io.github.kafkak8s.changes.running.RunningCluster;
 import io.github.kafkak8s.layout.Layout;
 import io.github.kafkak8s.layout.PodSet;
-import io.github.kafkak8s.model.KRaft;
 import io.github.kafkak8s.model.KafkaCluster;
 import io.github.kafkak8s.model.KafkaVersion;
 import io.github.kafkak8s.model.ZooKeeper;
@@ -140,7 +139,6 @@ public record RunningVersions(Optional<KafkaVersion> kafka, Optional<String> zoo
         Image image = servers.image();
         ZooKeeper.Ensemble ensemble = ((ZooKeeper.Ensemble) servers.group())
                 .image(image.reference(image.parts().tag(tag).toString()));
-        return cluster.coordination(
-                cluster.coordination() instanceof KRaft.Migration migration ? migration.with(ensemble) : ensemble);
+        return Layout.withEnsemble(cluster, ensemble);
     }
 }

@@ -142,10 +142,10 @@ public final class Plans {
                 .folder()
                 .edited(rendering.files())
                 .ifPresent(why -> findings.first(Effect.NONE, "generate refuses this: " + why));
-        if (Options.read(running.getOrDefault(Options.FILE, "")).isEmpty()) {
+        if (Options.in(running).isEmpty()) {
             findings.note(
                     Effect.NONE,
-                    "The old state has no " + Options.FILE
+                    "The old state has no complete " + Options.FILE
                             + ", so this plan shows only the values of sizes, images, settings, topics and applications.");
         }
         return Plan.of(title, delivery, running, files, report.of(title).with(findings.others()));

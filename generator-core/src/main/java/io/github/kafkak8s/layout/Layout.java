@@ -256,6 +256,12 @@ public final class Layout {
         return cluster.coordination() instanceof KRaft.Migration migration ? Optional.of(migration) : Optional.empty();
     }
 
+    /** A description with another ZooKeeper ensemble, also if the ensemble is a part of a migration. */
+    public static KafkaCluster withEnsemble(KafkaCluster cluster, ZooKeeper.Ensemble ensemble) {
+        return cluster.coordination(
+                cluster.coordination() instanceof KRaft.Migration migration ? migration.with(ensemble) : ensemble);
+    }
+
     /** Whether brokers have their metadata from ZooKeeper, generated or not. */
     public boolean isWithZooKeeper() {
         return migration()

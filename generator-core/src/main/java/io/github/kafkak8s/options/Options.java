@@ -6,7 +6,6 @@ import io.github.kafkak8s.config.provisioning.TopicFiles;
 import io.github.kafkak8s.layout.Layout;
 import io.github.kafkak8s.layout.PodSet;
 import io.github.kafkak8s.model.BrokerPool;
-import io.github.kafkak8s.model.KRaft;
 import io.github.kafkak8s.model.KafkaCluster;
 import io.github.kafkak8s.model.KafkaVersion;
 import io.github.kafkak8s.model.PodGroup;
@@ -69,6 +68,8 @@ public final class Options {
                 all.collect(path + ".config", TopicFiles.ofShare(layout, topic));
             }
         }
+        // The last line of the file shows that the file is complete.
+        all.options.put(RETENTION, all.options.remove(RETENTION));
         return all.options;
     }
 
@@ -77,11 +78,8 @@ public final class Options {
         KafkaCluster complete = cluster.listeners(cluster.listenersOrDefault().toArray(Listener[]::new));
         return Layout.of(cluster)
                 .zooKeeper()
-                .map(servers -> ((ZooKeeper.Ensemble) servers.group()).image(servers.image()))
-                .map(ensemble -> complete.coordination(
-                        cluster.coordination() instanceof KRaft.Migration migration
-                                ? migration.with(ensemble)
-                                : ensemble))
+                .map(servers ->
+                        Layout.withEnsemble(complete, ((ZooKeeper.Ensemble) servers.group()).image(servers.image())))
                 .orElse(complete);
     }
 
@@ -105,6 +103,13 @@ public final class Options {
         return Stream.of(path.split(" ", -1))
                 .map(word -> PropertiesText.escape(word).replaceAll("[=:#!]", "\\\\$0"))
                 .collect(Collectors.joining("\\ "));
+    }
+
+    /** The options in a rendering. Empty if its {@link #FILE} is missing, damaged or cut off. */
+    public static Optional<SortedMap<String, String>> in(Map<String, String> files) {
+        return Optional.of(read(files.getOrDefault(FILE, "")))
+                .filter(options -> options.containsKey("version")
+                        && !options.getOrDefault(RETENTION, "").isEmpty());
     }
 
     /** Reads the text of {@link #FILE}. Empty if it is damaged. */

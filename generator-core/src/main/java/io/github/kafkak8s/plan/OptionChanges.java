@@ -69,10 +69,10 @@ final class OptionChanges {
         if (old.sets().isEmpty() || now.sets().isEmpty()) {
             return List.of();
         }
-        Side before = new Side(Options.read(oldFiles.getOrDefault(Options.FILE, "")), old);
-        Side after = new Side(Options.read(newFiles.getOrDefault(Options.FILE, "")), now);
-        return before.has("version") && after.has("version")
-                ? between(before, after)
+        Optional<Side> before = Options.in(oldFiles).map(options -> new Side(options, old));
+        Optional<Side> after = Options.in(newFiles).map(options -> new Side(options, now));
+        return before.isPresent() && after.isPresent()
+                ? between(before.get(), after.get())
                 : between(new Side(RenderedOptions.of(old), old), new Side(RenderedOptions.of(now), now));
     }
 

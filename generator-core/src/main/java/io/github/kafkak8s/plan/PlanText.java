@@ -15,6 +15,8 @@ public final class PlanText {
     /** Longer paths do not move the values of all other lines to the right. */
     private static final int WIDEST_PATH = 48;
 
+    private static final int WIDEST_VALUES = 90;
+
     private PlanText() {}
 
     public static String of(Plan plan) {
@@ -52,7 +54,7 @@ public final class PlanText {
                 .toList();
     }
 
-    /** How much changes, such as {@code 2 options, 3 pods restart}. */
+    /** How much changes, such as {@code 2 options, 2 objects, 3 pod restarts}. */
     static String amounts(Plan plan) {
         if (plan.isEmpty()) {
             return "nothing changes";
@@ -86,7 +88,25 @@ public final class PlanText {
         for (OptionChange option : plan.options()) {
             Tone tone = option.before() == null ? Tone.ADDITION : option.after() == null ? Tone.HARM : Tone.CHANGE;
             String path = String.format(Locale.ROOT, "%s %-" + width + "s", option.sign(), option.path());
-            text.append("  " + colours.paint(tone, path) + "  " + option.values() + "\n");
+            text.append("  " + colours.paint(tone, path) + "  " + wrapped(option, path.length()) + "\n");
+        }
+        return text.toString();
+    }
+
+    /** The options of a large entry, such as a pool of brokers, continue below the first ones. */
+    private static String wrapped(OptionChange option, int pathWidth) {
+        if (option.before() != null && option.after() != null) {
+            return option.values();
+        }
+        StringBuilder text = new StringBuilder();
+        int lineStart = 0;
+        for (String part : option.values().split("(?<=;) ", -1)) {
+            if (!text.isEmpty() && text.length() - lineStart + part.length() >= WIDEST_VALUES) {
+                lineStart = text.append("\n    " + " ".repeat(pathWidth)).length();
+            } else if (!text.isEmpty()) {
+                text.append(' ');
+            }
+            text.append(part);
         }
         return text.toString();
     }

@@ -119,7 +119,7 @@ class PlanValuesTest {
 
     /** A Helm release has no list of options, and neither has a folder of an older version. */
     @ParameterizedTest
-    @ValueSource(strings = {"", "\\u12"})
+    @ValueSource(strings = {"", "\\u12", "version = 4.3.1\nname = shop\n"})
     void withoutAListTheObjectsTell(String damaged) {
         SortedMap<String, String> old = Planned.files(SHOP);
         old.put(Options.FILE, damaged);
@@ -256,6 +256,18 @@ class PlanValuesTest {
 
         assertThat(painted).contains("«HARM:one-way", "«CHANGE:~ brokers.memory");
         assertThat(painted.replaceAll("«[A-Z]+:|»", "")).isEqualTo(PlanText.of(plan));
+    }
+
+    @Test
+    void aLargeEntryHasSeveralLines() {
+        Plan plan = Planned.between(SHOP, SHOP.brokerPool("bulk", Brokers.of(2).firstNodeId(100)));
+
+        assertThat(PlanText.of(plan)
+                        .lines()
+                        .dropWhile(line -> !line.startsWith("  + "))
+                        .takeWhile(line -> !line.isEmpty()))
+                .hasSizeGreaterThan(1)
+                .allMatch(line -> line.length() < 140);
     }
 
     @Test
