@@ -80,9 +80,11 @@ kubectl patch pvc -n {{ $namespace }} {{ join " " . }} -p '{{ dict "spec" (dict 
 {{- $running := lookup "batch/v1" "CronJob" .Release.Namespace $rendered.metadata.name }}
 {{- $hosts := list }}
 {{- range list $running $rendered }}
+{{- $all := list }}
 {{- range dig "spec" "jobTemplate" "spec" "template" "spec" "containers" list . }}
-{{- range .env }}{{ if eq .name "OTHER_HOSTS" }}{{ $hosts = splitList " " .value | append $hosts }}{{ end }}{{ end }}
+{{- range .env }}{{ if has .name (list "HOSTS" "OTHER_HOSTS") }}{{ $all = splitList " " .value | concat $all }}{{ end }}{{ end }}
 {{- end }}
+{{- if $all }}{{ $hosts = append $hosts $all }}{{ end }}
 {{- end }}
 {{- $new := list }}
 {{- range last $hosts }}{{ if not (has . (first $hosts)) }}{{ $new = append $new . }}{{ end }}{{ end }}

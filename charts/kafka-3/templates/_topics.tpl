@@ -74,7 +74,7 @@
 
 {{- define "kafka-k8s.kafka.job" -}}
 {{- with first . }}
-{{- include "kafka-k8s.kafka.fullname" . }}-{{ last $ }}-{{ printf "%s %s %d 0086104f482a" (toJson .Values) .Chart.Version .Release.Revision | sha256sum | trunc 8 }}
+{{- include "kafka-k8s.kafka.fullname" . }}-{{ last $ }}-{{ printf "%s %s %d 433ab4b1f17a" (toJson .Values) .Chart.Version .Release.Revision | sha256sum | trunc 8 }}
 {{- end }}
 {{- end }}
 

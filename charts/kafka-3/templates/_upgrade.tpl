@@ -111,6 +111,7 @@
 {{- $_ := set . "scaledDown" $scaledDown }}
 {{- $_ := include "kafka-k8s.kafka.restarts" (dict "before" $before "after" $after) | set . "restarts" }}
 {{- $_ := include "kafka-k8s.kafka.loginNotes" (list $before $after) | set . "loginNotes" }}
+{{- $_ := include "kafka-k8s.kafka.losses" (list . $before $after) | set . "losses" }}
 {{- $_ := include "kafka-k8s.kafka.newHosts" . | set . "newHosts" }}
 {{- $_ := include "kafka-k8s.kafka.claimPatches" (list . $after) | set . "claimPatches" }}
 {{- $users := include "kafka-k8s.kafka.users" . | mustFromJson }}

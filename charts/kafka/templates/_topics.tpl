@@ -74,7 +74,7 @@
 
 {{- define "kafka-k8s.kafka.job" -}}
 {{- with first . }}
-{{- include "kafka-k8s.kafka.fullname" . }}-{{ last $ }}-{{ printf "%s %s %d ffbbebc4f5cf" (toJson .Values) .Chart.Version .Release.Revision | sha256sum | trunc 8 }}
+{{- include "kafka-k8s.kafka.fullname" . }}-{{ last $ }}-{{ printf "%s %s %d 3e1bd4f704e3" (toJson .Values) .Chart.Version .Release.Revision | sha256sum | trunc 8 }}
 {{- end }}
 {{- end }}
 

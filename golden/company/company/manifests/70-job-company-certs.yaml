@@ -1,7 +1,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: company-certs-fbadd619
+  name: company-certs-49d2302d
   namespace: kafka
   annotations:
     argocd.argoproj.io/compare-options: IgnoreExtraneous

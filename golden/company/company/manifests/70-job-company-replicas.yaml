@@ -1,7 +1,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: company-replicas-f06f4d06
+  name: company-replicas-b1e1c64c
   namespace: kafka
   labels:
     app.kubernetes.io/component: topics

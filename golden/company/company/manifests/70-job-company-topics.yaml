@@ -1,7 +1,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: company-topics-875f9a4e
+  name: company-topics-e2ff7575
   namespace: kafka
   annotations:
     argocd.argoproj.io/compare-options: IgnoreExtraneous

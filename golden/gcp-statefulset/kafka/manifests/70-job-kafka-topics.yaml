@@ -1,7 +1,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: kafka-topics-937b74d2
+  name: kafka-topics-3348bf76
   namespace: kafka
   annotations:
     argocd.argoproj.io/compare-options: IgnoreExtraneous

@@ -1,7 +1,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: test-cluster-1-topics-4351b21f
+  name: test-cluster-1-topics-f7463a99
   namespace: default
   annotations:
     argocd.argoproj.io/compare-options: IgnoreExtraneous

@@ -1,7 +1,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: shop-replicas-f5b024c6
+  name: shop-replicas-3e16b422
   namespace: shop
   labels:
     app.kubernetes.io/component: topics

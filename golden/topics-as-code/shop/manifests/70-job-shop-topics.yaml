@@ -1,7 +1,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: shop-topics-8922b11d
+  name: shop-topics-157cdb28
   namespace: shop
   annotations:
     argocd.argoproj.io/compare-options: IgnoreExtraneous

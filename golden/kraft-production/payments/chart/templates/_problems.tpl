@@ -49,7 +49,7 @@ config.{{ index $pair 0 }}: {{ $minimum }} is not less than {{ index $pair 1 }},
 {{- end }}
 {{- $image := printf "%s:%s" .Values.image.repository (.Values.image.tag | default "") }}
 {{- if and (regexMatch "(^|/)(kafka:[34]|cp-kafka:[78])[.][0-9]" $image) (not (regexMatch "(^|/)(kafka:4|cp-kafka:8)[.]" $image)) }}
-image.tag: {{ $image }} cannot read the configuration files of this chart, which is for Kafka 4.3.1. Use a chart for the image's Kafka version. The ready-made charts are charts/kafka and charts/kafka-3
+image.tag: {{ $image }} cannot read the configuration files of this chart, which is for Kafka 4.3.1. Use a chart for the image's Kafka version
 {{- end }}
 {{- if regexMatch "(^|/)(bitnami[a-z]*/kafka|cp-kafka|cp-server|cp-enterprise-kafka)$" .Values.image.repository }}
 image.repository: {{ .Values.image.repository }} does not have Kafka in the directories that this chart expects. Use apache/kafka, or generate a chart for that image

@@ -62,7 +62,7 @@
 
 {{- define "kafka-k8s.shop.job" -}}
 {{- with first . }}
-{{- include "kafka-k8s.shop.fullname" . }}-{{ last $ }}-{{ printf "%s %s %d 774ef72e5805" (toJson .Values) .Chart.Version .Release.Revision | sha256sum | trunc 8 }}
+{{- include "kafka-k8s.shop.fullname" . }}-{{ last $ }}-{{ printf "%s %s %d 492eb4335a49" (toJson .Values) .Chart.Version .Release.Revision | sha256sum | trunc 8 }}
 {{- end }}
 {{- end }}
 

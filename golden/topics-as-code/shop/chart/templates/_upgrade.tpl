@@ -77,6 +77,7 @@
 {{- end }}
 {{- $_ := include "kafka-k8s.shop.restarts" (dict "before" $before "after" $after) | set . "restarts" }}
 {{- $_ := include "kafka-k8s.shop.loginNotes" (list $before $after) | set . "loginNotes" }}
+{{- $_ := include "kafka-k8s.shop.losses" (list . $before $after) | set . "losses" }}
 {{- $_ := include "kafka-k8s.shop.claimPatches" (list . $after) | set . "claimPatches" }}
 {{- $network := include "kafka-k8s.shop.networkChanges" (list . $before $after) | mustFromJson }}
 {{- $moved := list }}

@@ -271,7 +271,7 @@ check_voters() {
   refusal="The data of $POD_NAME belongs to the controllers $noted, but its settings name the controllers $named. Kafka could lose all topics, so the disk is untouched."
   refusal="$refusal If the settings are wrong, revert the change of the controllers, and delete this pod."
 {{- if not .Values.controller.enabled }}
-  refusal="$refusal To add brokers, set voters to $(echo "$noted" | tr , '\n' | grep -c .) in the chart's values or the description."
+  case $named in "$noted",*) refusal="$refusal To add brokers, set voters to $(echo "$noted" | tr , '\n' | grep -c .) in the chart's values or the description." ;; esac
 {{- end }}
   refusal="$refusal Only if $named have the metadata of all your topics, set the environment variable ACCEPTED_VOTERS=$named."
   [ ! -w /dev/termination-log ] || echo "$refusal" >/dev/termination-log
@@ -728,6 +728,10 @@ done
 providers=$(sed -n 's/^config[.]providers=\(..*\)/\1,/p' "$config" | tail -n 1)
 printf 'config.providers=%s\n' "${providers}plainusers" >>"$config"
 # A container that restarts before its turn in an update lacks new variables. These users cannot log in until then.
+# The next line restarts no pod when it changes. Some images have no printenv.
+printenv() { eval "[ -z \"\${$1+set}\" ] || printf '%s\\n' \"\$$1\""; }
+# The next line restarts no pod when it changes.
+command -v od >/dev/null || { echo "The image has no od, which PLAIN passwords need. Add coreutils or BusyBox to the image." >&2; exit 1; }
 # password VARIABLE PLACE: escapes each byte, so that JAAS reads quotes and line breaks as they are.
 password() {
   bytes=$(printenv "$1" | od -An -v -to1)

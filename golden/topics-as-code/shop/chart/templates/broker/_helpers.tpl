@@ -189,7 +189,7 @@ check_voters() {
   [ "$(echo "${ACCEPTED_VOTERS:-}" | tr -cs 0-9 '\n' | sed '/^$/d' | sorted)" != "$named" ] || return 0
   refusal="The data of $POD_NAME belongs to the controllers $noted, but its settings name the controllers $named. Kafka could lose all topics, so the disk is untouched."
   refusal="$refusal If the settings are wrong, revert the change of the controllers, and delete this pod."
-  refusal="$refusal To add brokers, set voters to $(echo "$noted" | tr , '\n' | grep -c .) in the chart's values or the description."
+  case $named in "$noted",*) refusal="$refusal To add brokers, set voters to $(echo "$noted" | tr , '\n' | grep -c .) in the chart's values or the description." ;; esac
   refusal="$refusal Only if $named have the metadata of all your topics, set the environment variable ACCEPTED_VOTERS=$named."
   [ ! -w /dev/termination-log ] || echo "$refusal" >/dev/termination-log
   echo "$refusal" >&2

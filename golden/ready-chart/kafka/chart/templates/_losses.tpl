@@ -1,0 +1,65 @@
+{{- define "kafka-k8s.kafka.losses" -}}
+{{- $root := first . }}
+{{- $limits := list
+  (list "log.retention.ms" "retention.ms" "" "Kafka then deletes older records.")
+  (list "log.retention.bytes" "retention.bytes" "-1" "Kafka then deletes the oldest records of larger partitions.")
+  (list "offsets.retention.minutes" "" "10080" "Consumer groups without members then lose their offsets sooner.")
+  (list "log.cleaner.delete.retention.ms" "delete.retention.ms" "86400000" "Slow consumers of compacted topics can then miss deletions.")
+  (list "max.connections" "" "2147483647" "Clients beyond this limit cannot connect.")
+  (list "max.connections.per.ip" "" "2147483647" "Clients beyond this limit cannot connect.")
+  (list "message.max.bytes" "max.message.bytes" "1048588" "Kafka then rejects larger records.")
+  (list "min.insync.replicas" "min.insync.replicas" "1" "Acknowledged records then survive the loss of fewer brokers.")
+  (list "socket.request.max.bytes" "" "104857600" "Kafka then rejects larger requests.")
+}}
+{{- $brokers := list }}
+{{- range $name, $running := index . 1 }}
+{{- $both := list }}
+{{- range list $running (get (last $) $name | default dict) }}
+{{- $settings := include "kafka-k8s.kafka.properties" .files | mustFromJson }}
+{{- if or (contains "broker" (get $settings "process.roles")) (and (hasKey $settings "zookeeper.connect") (not (hasKey $settings "process.roles"))) }}
+{{- $_ := include "kafka-k8s.kafka.retentionMillis" $settings | set $settings "log.retention.ms" }}
+{{- range $limits }}{{ $_ := get $settings (first .) | default (index . 2) | set $settings (first .) }}{{ end }}
+{{- $both = append $both $settings }}
+{{- end }}
+{{- end }}
+{{- if eq (len $both) 2 }}
+{{- $brokers = $brokers | default $both }}
+{{- range $limits }}
+{{- include "kafka-k8s.kafka.lowerLimit" (list $name (first .) (get (first $both) (first .)) (get (last $both) (first .)) (last .)) }}
+{{- end }}
+{{- end }}
+{{- end }}
+{{- if and $brokers $root.Values.topics }}
+{{- $name := include "kafka-k8s.kafka.fullname" $root | printf "%s-topics" }}
+{{- $running := lookup "v1" "ConfigMap" $root.Release.Namespace $name }}
+{{- $files := $running.data | default dict }}
+{{- range $topic, $file := include "kafka-k8s.kafka.topics" $root | mustFromJson }}
+{{- if eq $file (get $files $topic) }}
+{{- else if hasPrefix "deleted=" $file }}
+Warning: a Job deletes the topic {{ $topic }} and all its records. You cannot undo this.
+{{- else if and (hasKey $files $topic) (not (hasPrefix "deleted=" (get $files $topic))) }}
+{{- $was := include "kafka-k8s.kafka.properties" (dict "server.properties" (get $files $topic)) | mustFromJson }}
+{{- $is := include "kafka-k8s.kafka.properties" (dict "server.properties" $file) | mustFromJson }}
+{{- include "kafka-k8s.kafka.lowerLimit" (list (print "topic " $topic) "partitions" ($was.partitions | default "0") $is.partitions "Kafka cannot remove partitions, so the Job will fail.") }}
+{{- range $limits }}
+{{- $key := index . 1 }}
+{{- if and $key (or (hasKey $was $key) (hasKey $is $key)) }}
+{{- $from := get $was $key | default (get (first $brokers) (first .)) }}
+{{- $to := get $is $key | default (get (last $brokers) (first .)) }}
+{{- include "kafka-k8s.kafka.lowerLimit" (list (print "topic " $topic) $key $from $to (last .)) }}
+{{- end }}
+{{- end }}
+{{- end }}
+{{- end }}
+{{- end }}
+{{- end }}
+
+{{- define "kafka-k8s.kafka.lowerLimit" -}}
+{{- if regexMatch "^[+-]?[0-9]+ [+]?[0-9]+$" (printf "%v %v" (index . 2) (index . 3)) }}
+{{- $from := include "kafka-k8s.kafka.whole" (index . 2) | int64 }}
+{{- $to := include "kafka-k8s.kafka.whole" (index . 3) | int64 }}
+{{- if or (lt $from 0) (lt $to $from) }}
+Warning: {{ first . }}: {{ index . 1 }} falls from {{ ternary "unlimited" $from (lt $from 0) }} to {{ $to }}. {{ last . }}
+{{- end }}
+{{- end }}
+{{- end }}
