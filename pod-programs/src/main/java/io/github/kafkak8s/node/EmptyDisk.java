@@ -3,6 +3,7 @@ package io.github.kafkak8s.node;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,6 +28,9 @@ final class EmptyDisk {
     private static final String ANYWAY = "To start anyway, which can delete records on the other brokers";
     private static final int PAUSE_MILLIS = 1000;
 
+    /** How long a single running voter is asked whether it leads. A new JVM on a busy node misses the first answers. */
+    private static final Duration ASKING = Duration.ofMinutes(1);
+
     private final LocalNode node;
     private final Login login;
     private final List<String> brokers;
@@ -37,6 +41,8 @@ final class EmptyDisk {
     /** The brokers whose data a person has given up. */
     private final Set<Integer> lost = new TreeSet<>();
 
+    private final long started = System.nanoTime();
+    private Optional<String> mismatch = Optional.empty();
     private String printed = "";
 
     /**
@@ -100,19 +106,22 @@ final class EmptyDisk {
         }
         Optional<QuorumInfo> quorum = quorum(round);
         // Combined mode has no dynamic quorum. If this pod became ready, the update would go on to the real voters.
-        Optional<String> mismatch = quorum.filter(running -> node.isBroker())
-                .flatMap(running -> voters.mismatch(
-                        running.voters().stream()
-                                .map(QuorumInfo.ReplicaState::replicaId)
-                                .toList(),
-                        System.getenv().getOrDefault("ACCEPTED_VOTERS", "")));
+        // The result holds until the next answer, because a busy quorum can miss a request.
+        if (node.isBroker() && quorum.isPresent()) {
+            mismatch = voters.mismatch(
+                    quorum.get().voters().stream()
+                            .map(QuorumInfo.ReplicaState::replicaId)
+                            .toList(),
+                    System.getenv().getOrDefault("ACCEPTED_VOTERS", ""));
+        }
         if (mismatch.isPresent()) {
             return reportWait(mismatch.get());
         }
         if (quorum.filter(this::isSafe).isPresent()) {
             return asBroker(round, recent);
         }
-        if (!voters.isNeeded(own, round) && !mustVote(voters.absent(own, round))) {
+        boolean asksAgain = mayBeOnlyVoter(round) && System.nanoTime() - started < ASKING.toNanos();
+        if ((asksAgain || !voters.isNeeded(own, round)) && !mustVote(voters.absent(own, round))) {
             return Optional.empty();
         }
         node.countAttempt();
@@ -139,15 +148,18 @@ final class EmptyDisk {
         return quorum.highWatermark() > 0 && complete > quorum.voters().size() / 2;
     }
 
+    /** Whether the running voter may lead a quorum of one, whose cluster has got more brokers, and so more voters in its settings. */
+    private boolean mayBeOnlyVoter(Peers.Round round) {
+        return node.isBroker() && running(round, voters.others(own)).size() == 1;
+    }
+
     /** The running quorum, as its leader describes it. Empty without a leader. */
     private Optional<QuorumInfo> quorum(Peers.Round round) throws InterruptedException {
         List<String> running = running(round, node.isBroker() ? brokers.stream() : voters.others(own));
-        int others = running(round, voters.others(own)).size();
         // Without a leader, the request waits for its timeout. A leader needs the vote of another node.
-        boolean mayHaveLeader = others >= Math.min(2, voters.addresses().size() - 1);
-        // The exception is the only voter of a cluster that has got more brokers, and thus more voters in its settings.
-        boolean mayBeOnlyVoter = node.isBroker() && others == 1;
-        if (running.isEmpty() || !(mayHaveLeader || mayBeOnlyVoter)) {
+        boolean mayHaveLeader = running(round, voters.others(own)).size()
+                >= Math.min(2, voters.addresses().size() - 1);
+        if (running.isEmpty() || !(mayHaveLeader || mayBeOnlyVoter(round))) {
             return Optional.empty();
         }
         try (Replication kafka = new Replication(login.admin(node.isBroker(), running))) {
