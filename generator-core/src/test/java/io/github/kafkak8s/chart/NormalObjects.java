@@ -6,7 +6,6 @@ import io.github.kafkak8s.resources.ResourceSet;
 import io.github.kafkak8s.yaml.Yaml;
 import java.math.BigDecimal;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -30,7 +29,7 @@ final class NormalObjects {
     private static final List<String> AMOUNTS = List.of("requests", "limits");
 
     /** Most documents are the same in many renderings. */
-    private final Map<String, SortedMap<String, String>> documents = new HashMap<>();
+    private final Map<String, SortedMap<String, String>> documents = Recent.entries(500);
 
     private final Function<KafkaCluster, ResourceSet> resources;
 

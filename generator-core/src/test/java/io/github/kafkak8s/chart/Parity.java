@@ -12,7 +12,6 @@ import io.github.kafkak8s.rewrite.RegistryMirror;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -34,7 +33,7 @@ final class Parity {
     private final ChartFolder withoutSchema;
     private final NormalObjects objects = new NormalObjects(ClusterResources::of);
     private final NormalObjects described;
-    private final Map<String, HelmRun.Outcome> outcomes = new HashMap<>();
+    private final Map<String, HelmRun.Outcome> outcomes = Recent.entries(40);
     private final List<String> failures = new ArrayList<>();
     private final Counts counts = new Counts();
 
@@ -162,6 +161,7 @@ final class Parity {
         List<String> some = List.copyOf(failures.subList(0, Math.min(MOST_SHOWN, failures.size())));
         String all = failures.size() + " failures so far, of " + counts;
         failures.clear();
+        outcomes.clear();
         assertThat(some).as(all).isEmpty();
     }
 
