@@ -80,7 +80,7 @@ class TokensIT {
     @BeforeAll
     static void startIssuer() {
         Kubernetes.get().require();
-        keycloak = Keycloak.start("docker.io/apache/kafka:" + KafkaVersion.V4_4_0, List.of("cart", "test"));
+        keycloak = Keycloak.start("docker.io/apache/kafka:" + KafkaVersion.V4_4_0, List.of("cart", "search", "test"));
     }
 
     @AfterAll
@@ -136,7 +136,12 @@ class TokensIT {
         assertThat(read("billing")).contains("first order");
         assertThat(throttleMillis()).isZero();
 
-        assertThat(follow(base.applications(BILLING.namespace(SHOP))))
+        // Another client of the listener keeps the namespace among its peers, so that the brokers refuse, not the
+        // network.
+        keycloak.store("search", SHOP);
+        Application search =
+                Application.named("search").consumes("orders").namespace(SHOP).oauthClient(Keycloak.client("search"));
+        assertThat(follow(base.applications(search, BILLING.namespace(SHOP))))
                 .contains("user " + Keycloak.user("cart") + ": removed");
         assertThat(objects()).doesNotContain("cart-kafka-credentials", ".cart").contains(".billing");
         assertThat(write("orders")).contains("AuthorizationException");
@@ -202,8 +207,7 @@ class TokensIT {
         Map<String, String> old = Generator.manifests(now);
         Map<String, String> rendered = Generator.manifests(next);
         // The default peers lose each namespace that its last application leaves.
-        Changes changes = Changes.between(old, rendered)
-                .accepting(List.of("clients:tokens-broker:passwords", "clients:tokens-broker:client"));
+        Changes changes = Changes.between(old, rendered).accepting(List.of("clients:tokens-broker:passwords"));
         assertThat(changes.refusals()).isEmpty();
         JOB.forget();
         save("deploy", rendered);
