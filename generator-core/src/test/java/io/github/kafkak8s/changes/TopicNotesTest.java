@@ -31,7 +31,9 @@ class TopicNotesTest {
     void changesThatClientsOrTheJobNotice() {
         KafkaCluster before = CLUSTER.topics(ORDERS, Topic.named("old"), Topic.named("left"));
 
-        assertThat(notes(before, CLUSTER.topics(ORDERS.partitions(12), Topic.named("old").deleted())))
+        assertThat(notes(
+                        before,
+                        CLUSTER.topics(ORDERS.partitions(12), Topic.named("old").deleted())))
                 .containsExactly(
                         "topics[old]: the Job deletes this topic and all its records. You cannot undo this.",
                         "topics[orders].partitions: changes from 6 to 12. New records may then go to a different"
@@ -42,7 +44,10 @@ class TopicNotesTest {
 
     @Test
     void whatMakesTheJobFailComesBeforeTheUpdate() {
-        assertThat(changes(CLUSTER.topics(ORDERS), CLUSTER.topics(ORDERS.partitions(3).replicationFactor(1))).remedies())
+        assertThat(changes(
+                                CLUSTER.topics(ORDERS),
+                                CLUSTER.topics(ORDERS.partitions(3).replicationFactor(1)))
+                        .remedies())
                 .contains(
                         "topics[orders].partitions: changes from 6 to 3. Kafka"
                                 + " cannot remove partitions, so the Job will fail. Use 6.",
