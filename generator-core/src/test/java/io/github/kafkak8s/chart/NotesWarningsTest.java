@@ -114,8 +114,14 @@ class NotesWarningsTest {
             config: {max.connections.per.ip: 10}    | kafka-broker: max.connections.per.ip falls from 2147483647 to 10.
             config: {message.max.bytes: 2000000}    |
             config: {log.retention.ms: -1}          |
-            topics: [{name: a, deleted: true}]      | a Job deletes the topic a and all its records.
-            topics: [{name: a, partitions: 6}]      | topic a: retention.ms falls from unlimited to 604800000.
+            topics: [{name: a, deleted: true}]      | a Job deletes the topic a and all its records, if it exists.
+            topics: [{name: a, partitions: 6}]      | topic a: retention.ms falls from unlimited to 604800000. This would delete records, so the Job will keep
+            topics: [{name: a, partitions: 6, config: {retention.ms: 60000}}] | topic a: retention.ms falls from unlimited to 60000. Kafka then deletes
+            config: {log.cleanup.policy: compact}   | kafka-broker: log.cleanup.policy changes to compact. Kafka then deletes all but
+            topics: [{name: b, config: {cleanup.policy: compact, retention.ms: 60000}}] | topic b: cleanup.policy changes to compact.
+            topics: [{name: b, config: {unclean.leader.election.enable: true}}] | topic b: unclean.leader.election.enable changes to true.
+            topics: [{name: b, config: {remote.log.delete.on.disable: true}}] | topic b: remote.log.delete.on.disable changes to true.
+            topics: [{name: b, config: {cleanup.policy: delete}}] |
             topics: [{name: b, partitions: 2}]      | topic b: partitions falls from 3 to 2.
             topics: [{name: b, config: {max.message.bytes: 2000}}] | topic b: max.message.bytes falls from 1048588 to 2000.
             topics: [{name: b, partitions: 4}, {name: c, config: {retention.ms: 60000}}] |
@@ -143,6 +149,9 @@ class NotesWarningsTest {
 
         assertThat(notes(chart, "image: {repository: team/broker, tag: 3.9.1}"))
                 .contains("Warning: the name and tag of the image team/broker do not show its Kafka version");
+        assertThat(notes(chart, "image: {tag: stable}")).contains("do not show its Kafka version");
+        assertThat(notes(chart, "image: {repository: team/kafka, tag: '4.3'}"))
+                .contains("do not show its Kafka version");
         assertThat(notes(chart, "image: {repository: team/kafka, tag: 4.3.1}")).doesNotContain("Warning");
     }
 

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** The settings of whose lower values the notes of an upgrade warn. */
+/** The settings of whose lower or lossy values the notes of an upgrade warn. */
 final class FrameLimits {
     private static final List<Limit> RETENTION = List.of(
             new Limit("log.retention.ms", "retention.ms", "Kafka then deletes older records."),
@@ -21,20 +21,43 @@ final class FrameLimits {
                     "",
                     "Consumer groups without members then lose their offsets sooner."));
 
+    private static final String POLICY = "cleanup.policy";
+    private static final String UNCLEAN = "unclean.leader.election.enable";
+
+    /** Each with the word that makes its value lossy. */
+    private static final List<Map.Entry<Limit, String>> WORDS = List.of(
+            Map.entry(
+                    new Limit("log." + POLICY, POLICY, "Kafka then deletes all but the newest record of each key."),
+                    "compact"),
+            Map.entry(
+                    new Limit("log." + POLICY, POLICY, "Kafka then deletes old records, even the newest of a key."),
+                    "delete"),
+            Map.entry(new Limit(UNCLEAN, UNCLEAN, "Acknowledged records can then be lost."), "true"),
+            Map.entry(
+                    new Limit(
+                            "",
+                            "remote.log.delete.on.disable",
+                            "Without remote.storage.enable, Kafka then deletes the records in remote storage."),
+                    "true"));
+
     private FrameLimits() {}
 
-    /** Each limit with Kafka's default. */
+    /** Each setting with Kafka's default. */
     static List<Map<String, String>> of(KafkaVersion version) {
-        return Stream.concat(RETENTION.stream(), ClientLimits.ALL.stream())
-                .map(limit -> Map.of(
-                        "key", limit.key(),
-                        "ofTopics", limit.ofTopics(),
-                        "standard",
-                                BrokerKeys.of(version)
-                                        .find(limit.key())
-                                        .orElseThrow()
-                                        .standard(),
-                        "effect", limit.effect()))
+        Stream<Map.Entry<Limit, String>> numbers =
+                Stream.concat(RETENTION.stream(), ClientLimits.ALL.stream()).map(limit -> Map.entry(limit, ""));
+        return Stream.concat(numbers, WORDS.stream())
+                .map(setting -> of(version, setting.getKey(), setting.getValue()))
                 .toList();
+    }
+
+    private static Map<String, String> of(KafkaVersion version, Limit limit, String word) {
+        String key = limit.key();
+        // BrokerKeys has only the defaults that are numbers.
+        String standard = word.isEmpty()
+                ? BrokerKeys.of(version).find(key).orElseThrow().standard()
+                : limit.ofTopics().equals(POLICY) ? "delete" : "false";
+        return Map.of(
+                "key", key, "ofTopics", limit.ofTopics(), "standard", standard, "word", word, "effect", limit.effect());
     }
 }

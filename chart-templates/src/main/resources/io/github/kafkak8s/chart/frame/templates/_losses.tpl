@@ -6,7 +6,7 @@ before and after.
 {{- $root := first . }}
 {{- $limits := list
 [% for limit in lowerLimits %]
-  (list "[= limit.key =]" "[= limit.ofTopics =]" "[= limit.standard =]" "[= limit.effect =]")
+  (list "[= limit.key =]" "[= limit.ofTopics =]" "[= limit.standard =]" "[= limit.word =]" "[= limit.effect =]")
 [% endfor %]
 }}
 {{- $brokers := list }}
@@ -23,7 +23,10 @@ before and after.
 {{- if eq (len $both) 2 }}
 {{- $brokers = $brokers | default $both }}
 {{- range $limits }}
-{{- include "[= prefix =].lowerLimit" (list $name (first .) (get (first $both) (first .)) (get (last $both) (first .)) (last .)) }}
+{{- /* Brokers may ignore their own min.insync.replicas. */}}
+{{- if not (has (first .) (list "" "min.insync.replicas")) }}
+{{- include "[= prefix =].loss" (list $name (first .) (get (first $both) (first .)) (get (last $both) (first .)) (index . 3) (last .)) }}
+{{- end }}
 {{- end }}
 {{- end }}
 {{- end }}
@@ -34,17 +37,21 @@ before and after.
 {{- range $topic, $file := include "[= prefix =].topics" $root | fromJson }}
 {{- if eq $file (get $files $topic) }}
 {{- else if hasPrefix "deleted=" $file }}
-Warning: a Job deletes the topic {{ $topic }} and all its records. You cannot undo this.
+Warning: a Job deletes the topic {{ $topic }} and all its records, if it exists. You cannot undo this.
 {{- else if and (hasKey $files $topic) (not (hasPrefix "deleted=" (get $files $topic))) }}
 {{- $was := include "[= prefix =].properties" (dict "server.properties" (get $files $topic)) | fromJson }}
 {{- $is := include "[= prefix =].properties" (dict "server.properties" $file) | fromJson }}
-{{- include "[= prefix =].lowerLimit" (list (print "topic " $topic) "partitions" ($was.partitions | default "0") $is.partitions "Kafka cannot remove partitions, so the Job will fail.") }}
+{{- include "[= prefix =].loss" (list (print "topic " $topic) "partitions" ($was.partitions | default "0") $is.partitions "" "Kafka cannot remove partitions, so the Job will fail.") }}
+{{- $expires := get $is "cleanup.policy" | default (get (last $brokers) "log.cleanup.policy") | contains "delete" }}
 {{- range $limits }}
 {{- $key := index . 1 }}
-{{- if and $key (or (hasKey $was $key) (hasKey $is $key)) }}
+{{- $isRetention := hasPrefix "retention." $key }}
+{{- if and $key (or (hasKey $was $key) (hasKey $is $key)) (or $expires (not $isRetention)) }}
+{{- $isKept := and (not (hasKey $is $key)) (or $isRetention (eq $key "cleanup.policy")) }}
+{{- $effect := ternary "This would delete records, so the Job will keep the old value, and fail. Set the value that you want." (last .) $isKept }}
 {{- $from := get $was $key | default (get (first $brokers) (first .)) }}
 {{- $to := get $is $key | default (get (last $brokers) (first .)) }}
-{{- include "[= prefix =].lowerLimit" (list (print "topic " $topic) $key $from $to (last .)) }}
+{{- include "[= prefix =].loss" (list (print "topic " $topic) $key $from $to (index . 3) $effect) }}
 {{- end }}
 {{- end }}
 {{- end }}
@@ -52,9 +59,17 @@ Warning: a Job deletes the topic {{ $topic }} and all its records. You cannot un
 {{- end }}
 {{- end }}
 
-{{- /* A line if a limit falls. A negative number is no limit. Arguments: the owner, the key, the old and the new value, the effect. */}}
-{{- define "[= prefix =].lowerLimit" -}}
-{{- if regexMatch "^[+-]?[0-9]+ [+]?[0-9]+$" (printf "%v %v" (index . 2) (index . 3)) }}
+{{- /*
+A line if a value gains a word or, without a word, if a limit falls. A negative number is no limit. Arguments: the owner, the key, the old and
+the new value, the word, the effect.
+*/}}
+{{- define "[= prefix =].loss" -}}
+{{- $word := index . 4 }}
+{{- if $word }}
+{{- if and (index . 3 | lower | contains $word) (not (index . 2 | lower | contains $word)) }}
+Warning: {{ first . }}: {{ index . 1 }} changes to {{ index . 3 }}. {{ last . }}
+{{- end }}
+{{- else if regexMatch "^[+-]?[0-9]+ [+]?[0-9]+$" (printf "%v %v" (index . 2) (index . 3)) }}
 {{- $from := include "[= prefix =].whole" (index . 2) | int64 }}
 {{- $to := include "[= prefix =].whole" (index . 3) | int64 }}
 {{- if or (lt $from 0) (lt $to $from) }}
