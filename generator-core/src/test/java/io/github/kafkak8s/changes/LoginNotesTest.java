@@ -70,6 +70,18 @@ class LoginNotesTest {
     }
 
     @Test
+    void aNewBootstrapServiceRestartsContainersLater() {
+        KafkaCluster before = KafkaCluster.named("shop")
+                .security(s -> s.certificates(Certificates.generated()))
+                .listeners(Listener.scram("client", 9092));
+
+        assertThat(changes(before, before.networking(n -> n.bootstrapService("events")))
+                        .accepting(List.of("clients:shop-bootstrap"))
+                        .notes())
+                .anyMatch(text -> text.contains("-tls: gets a new certificate for events, events."));
+    }
+
+    @Test
     void noGatewayAnyMore() {
         Listener outside = Listener.scram("public", 9094);
         Access.Addresses names = Access.addresses("kafka-{id}.example.com:443");

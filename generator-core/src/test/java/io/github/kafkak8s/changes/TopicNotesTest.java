@@ -43,6 +43,33 @@ class TopicNotesTest {
     }
 
     @Test
+    void theJobKeepsARetentionThatIsOnlyRemoved() {
+        KafkaCluster forever = CLUSTER.topics(ORDERS.config("retention.ms", "-1"));
+
+        assertThat(changes(forever, CLUSTER.topics(ORDERS)).remedies())
+                .contains("topics[orders]: without its own retention.ms, the topic would lose records, so the"
+                        + " Job will keep -1, and fail. Set the value that you want.");
+        assertThat(changes(CLUSTER.topics(ORDERS.config("retention.ms", "60000")), CLUSTER.topics(ORDERS))
+                        .remedies())
+                .noneMatch(remedy -> remedy.contains("will keep"));
+    }
+
+    @Test
+    void aTopicLosesItsRemoteRecords() {
+        KafkaCluster tiered = CLUSTER.brokers(b -> b.config(c -> c.set("remote.log.storage.system.enable", "true")
+                .set("remote.log.storage.manager.class.name", "com.example.Remote")
+                .set("remote.log.storage.manager.class.path", "/opt/remote/*")));
+        KafkaCluster remote = tiered.topics(ORDERS.config("remote.storage.enable", "true"));
+
+        assertThat(changes(remote, tiered.topics(ORDERS)).remedies())
+                .anyMatch(remedy -> remedy.contains("the Job will fail. To delete the records in remote"));
+        assertThat(notes(remote, tiered.topics(ORDERS.config("remote.log.delete.on.disable", "true"))))
+                .containsExactly("topics[orders]: without remote.storage.enable, Kafka deletes the records that are"
+                        + " only in remote storage.");
+        assertThat(notes(tiered.topics(ORDERS), remote)).isEmpty();
+    }
+
+    @Test
     void whatMakesTheJobFailComesBeforeTheUpdate() {
         assertThat(changes(
                                 CLUSTER.topics(ORDERS),
@@ -96,7 +123,11 @@ class TopicNotesTest {
         KafkaCluster before = CLUSTER.topics(
                 ORDERS.retention(Duration.ofDays(365)), Topic.named("keys").cleanupPolicy(CleanupPolicy.COMPACT));
 
-        assertThat(notes(before, CLUSTER.topics(ORDERS, Topic.named("keys"))))
+        assertThat(notes(
+                        before,
+                        CLUSTER.topics(
+                                ORDERS.retention(Duration.ofDays(7)),
+                                Topic.named("keys").cleanupPolicy(CleanupPolicy.DELETE))))
                 .containsExactly(
                         "topics[keys]: with the new cleanup.policy, records past the"
                                 + " retention limit are deleted, even the newest record of a key.",

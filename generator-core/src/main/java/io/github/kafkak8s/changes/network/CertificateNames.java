@@ -71,8 +71,8 @@ final class CertificateNames {
                         job -> job.at("spec", "jobTemplate", "spec", "template", "spec", "containers").items().stream())
                 .map(container -> container.at("env"))
                 .filter(env -> env.named("TLS_SECRET").at("value").text().equals(secret))
-                .flatMap(env ->
-                        Stream.of(env.named("OTHER_HOSTS").at("value").text().split(" ", -1)));
+                .flatMap(env -> Stream.of("HOSTS", "OTHER_HOSTS").map(env::named))
+                .flatMap(hosts -> Stream.of(hosts.at("value").text().split(" ", -1)));
         return Stream.concat(issued, generated).toList();
     }
 

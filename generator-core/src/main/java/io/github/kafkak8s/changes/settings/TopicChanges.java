@@ -18,6 +18,12 @@ import java.util.stream.Stream;
 
 /** What the next run of the Job does that clients notice, or refuses to do. */
 public final class TopicChanges {
+    private static final String REMOTE = "remote.storage.enable";
+    private static final String REMOTE_DELETE = "remote.log.delete.on.disable";
+
+    /** The Job does not reset these settings to a default that deletes records. */
+    private static final List<String> KEPT = List.of("cleanup.policy", "retention.bytes", "retention.ms");
+
     private TopicChanges() {}
 
     public static void check(RunningCluster before, RunningCluster after, Findings findings) {
@@ -103,11 +109,50 @@ public final class TopicChanges {
                         change + "Kafka cannot remove partitions, so the Job will fail. Use " + was + ".");
             }
         });
-        if (!old.isEmpty()) {
-            LossySettings.effects(effective(brokers, old), effective(brokers, now))
-                    .forEach(effect -> findings.note(
-                            Effect.ONE_WAY, path + ": " + effect.says().replaceFirst(" log\\.", " ") + "."));
+        if (isTrue(old, REMOTE) && !isTrue(now, REMOTE)) {
+            String change = path + ": without " + REMOTE + ", ";
+            if (isTrue(now, REMOTE_DELETE)) {
+                findings.note(Effect.ONE_WAY, change + "Kafka deletes the records that are only in remote storage.");
+            } else {
+                findings.first(
+                        Effect.ONE_WAY,
+                        change + "the Job will fail. To delete the records in remote storage, set " + REMOTE_DELETE
+                                + "=true.");
+            }
         }
+        if (!old.isEmpty()) {
+            losses(path, old.texts(), now.texts(), brokers, findings);
+        }
+    }
+
+    private static void losses(
+            String path,
+            Map<String, String> old,
+            Map<String, String> now,
+            Map<String, String> brokers,
+            Findings findings) {
+        Map<String, String> applied = new HashMap<>(now);
+        for (String key : KEPT) {
+            if (old.containsKey(key) && !now.containsKey(key) && keepsMore(key, old.get(key), brokers)) {
+                applied.put(key, old.get(key));
+                findings.first(
+                        Effect.ONE_WAY,
+                        path + ": without its own " + key + ", the topic would lose records, so the Job will keep "
+                                + old.get(key) + ", and fail. Set the value that you want.");
+            }
+        }
+        LossySettings.effects(effective(brokers, old), effective(brokers, applied))
+                .forEach(effect -> findings.note(
+                        Effect.ONE_WAY, path + ": " + effect.says().replaceFirst(" log\\.", " ") + "."));
+    }
+
+    private static boolean keepsMore(String key, String value, Map<String, String> brokers) {
+        return !LossySettings.effects(effective(brokers, Map.of(key, value)), brokers)
+                .isEmpty();
+    }
+
+    private static boolean isTrue(Part topic, String key) {
+        return topic.at(key).text().equalsIgnoreCase("true");
     }
 
     /** Calls it with both numbers, if they differ. */
@@ -120,9 +165,9 @@ public final class TopicChanges {
     }
 
     /** As keys of brokers, which hold where the topic says nothing. */
-    private static Map<String, String> effective(Map<String, String> brokers, Part topic) {
+    private static Map<String, String> effective(Map<String, String> brokers, Map<String, String> topic) {
         Map<String, String> settings = new HashMap<>(brokers);
-        topic.texts().forEach((key, value) -> settings.put(key.startsWith("unclean.") ? key : "log." + key, value));
+        topic.forEach((key, value) -> settings.put(key.startsWith("unclean.") ? key : "log." + key, value));
         return settings;
     }
 
