@@ -64,7 +64,7 @@ public final class Comparison {
     private int status() throws InterruptedException {
         ComparisonReport report = compare();
         print(report.lines());
-        return report.isEqual() ? 0 : 1;
+        return report.exitCode();
     }
 
     private int await() throws InterruptedException {
@@ -81,7 +81,7 @@ public final class Comparison {
                 boolean isSettled = least == 0 || System.nanoTime() - shrunk > SETTLING_PAUSES * pause.toNanos();
                 if (report.isEqual() && isSettled) {
                     print(report.lines());
-                    return 0;
+                    return report.exitCode();
                 }
                 print(
                         report.isEqual()

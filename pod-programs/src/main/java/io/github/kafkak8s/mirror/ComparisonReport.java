@@ -17,6 +17,7 @@ final class ComparisonReport {
     private final Map<String, Set<String>> unselected = new LinkedHashMap<>();
     private final List<String> notes = new ArrayList<>();
     private long readAgain;
+    private boolean hasLost;
 
     /** @param finding a text in which {@code %s} stands for the names */
     void differs(String finding, Object name) {
@@ -26,6 +27,12 @@ final class ComparisonReport {
     /** Like {@link #differs}, but the clusters still count as equal. */
     void warn(String finding, Object name) {
         warnings.computeIfAbsent("Warning: " + finding, any -> new TreeSet<>()).add(name.toString());
+    }
+
+    /** Warns of records that waiting does not bring back. */
+    void lost(String finding, Object name) {
+        warn(finding, name);
+        hasLost = true;
     }
 
     /**
@@ -54,6 +61,11 @@ final class ComparisonReport {
 
     boolean isEqual() {
         return differences.isEmpty();
+    }
+
+    /** Not 0 after a loss, so that a script does not switch the clients. */
+    int exitCode() {
+        return !isEqual() ? 1 : hasLost ? 3 : 0;
     }
 
     List<String> lines() {

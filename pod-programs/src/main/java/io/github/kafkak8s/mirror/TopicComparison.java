@@ -217,7 +217,7 @@ final class TopicComparison {
             ListOffsetsResultInfo copy = firstCopies.get(partition);
             boolean startsLater = copy.offset() == span.start() && copy.timestamp() > first.timestamp();
             if (first.offset() >= 0 && (span.start() == span.end() || startsLater)) {
-                report.warn(
+                report.lost(
                         "the new cluster has already deleted records that the old cluster still keeps in: %s."
                                 + " If you need these records, raise the retention and start the copy again; see docs/mirror-maker.md.",
                         partition.topic());

@@ -189,6 +189,8 @@ class MirrorMakerTest {
             copy.deleteBefore("history", start);
             assertThat(status()).contains("already deleted records that the old cluster still keeps in: history.");
         }
+        assertThat(clusters.compare("wait", source.admin(), Patience.EXPECTED.duration()))
+                .endsWith("exit code 3");
     }
 
     @Test
