@@ -46,7 +46,27 @@ jobs:
           distribution: temurin
           java-version: 17
           cache: maven
+      - run: mvn -B -ntp verify -Pscan -am -pl generator-core
       - run: mvn -B -ntp verify -Pthorough
+
+  # The other end-to-end tests need more images, controllers or time than a hosted runner has.
+  end-to-end:
+    if: github.event_name == 'schedule'
+    runs-on: ubuntu-24.04
+    timeout-minutes: 300
+    env:
+      KUBECONFIG: ${{ github.workspace }}/../kubeconfig
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@b6effb05e454b25005698d916606bdc6ffcbf961 # v5.7.0
+        with:
+          distribution: temurin
+          java-version: 17
+          cache: maven
+      - run: go run sigs.k8s.io/kind@v0.30.0 create cluster --wait 5m
+      - run: mvn -B -ntp verify -Pe2e -Dit.test='ManifestsIT*,ChartIT*,ChangesIT,MigrationIT,OperationsIT,TopicsIT*'
 
   supply-chain:
     runs-on: ubuntu-24.04
