@@ -1,5 +1,6 @@
 package io.github.kafkak8s.maven;
 
+import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -12,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The project of README.md, whose POM is in docs/maven-plugin.md. The goal init and the archetype create the same files. */
+/** The project of README.md, whose POM is in docs/reference/maven-goals.md. The goal init and the archetype create the same files. */
 class ReadmeIT {
     /** The name of a file, a colon, and its text. */
     private static final Pattern FILE = Pattern.compile("`([\\w./]+)`:\n\n```\\w+\n(.+?)```", Pattern.DOTALL);
@@ -43,7 +44,7 @@ class ReadmeIT {
         createProject(folder);
 
         assertThat(SampleProject.read(folder))
-                .containsAllEntriesOf(shown("README.md", "docs/maven-plugin.md"))
+                .containsAllEntriesOf(shown("README.md", "docs/reference/maven-goals.md"))
                 .containsOnlyKeys(
                         ".gitattributes",
                         ".gitignore",
@@ -56,28 +57,72 @@ class ReadmeIT {
     }
 
     @Test
-    void theStepsBeforeProductionAreNotRefused() throws IOException, InterruptedException {
-        createProject(folder);
-        assertThat(MavenRun.withoutCharts(folder, "kafka-k8s:generate").exitCode())
-                .isZero();
-        String readme = Files.readString(MavenRun.root().resolve("README.md"));
-        String steps = readme.substring(readme.indexOf("## Before production"));
-        String removal =
-                steps.lines().filter(line -> line.startsWith("rm ")).findFirst().orElseThrow();
-        String controllers = ".coordination(KRaft.dedicated(3))";
-        assertThat(steps).contains("Remove `.small()`", "add `" + controllers + "`");
+    void thePlanAndTheRefusalAreReal() throws IOException {
+        String source = generateFirstCluster();
+        List<String> shown = blocks("README.md", "## See what a change does", "text");
+        assertThat(shown).hasSize(2);
+
+        Files.writeString(description(), source.replace("ofDays(7)", "ofDays(3)"));
+        assertThat(MavenRun.withoutCharts(folder, "kafka-k8s:plan").output())
+                .containsIgnoringWhitespaces(shown.get(0));
+
+        Files.writeString(description(), source.replace("named(\"my-kafka\")", "named(\"shop\")"));
+        MavenRun generate = MavenRun.withoutCharts(folder, "kafka-k8s:generate");
+        assertThat(generate.exitCode()).isNotZero();
+        assertThat(generate.output()).containsIgnoringWhitespaces(shown.get(1));
+        assertThat(folder.resolve("deploy/shop")).doesNotExist();
+    }
+
+    @Test
+    void theWayToProductionIsNotRefused() throws IOException, InterruptedException {
+        generateFirstCluster();
+        String[] java = blocks("docs/production.md", "## Install", "java").get(0).split("\n\n", -1);
+        String removal = blocks("docs/production.md", "## Install", "sh")
+                .get(0)
+                .lines()
+                .filter(line -> line.startsWith("rm "))
+                .findFirst()
+                .orElseThrow();
 
         Process shell = new ProcessBuilder("bash", "-c", removal)
                 .directory(folder.toFile())
                 .start();
         assertThat(shell.waitFor()).isZero();
-        Path description = folder.resolve("src/main/java/com/example/MyKafka.java");
-        Files.writeString(description, Files.readString(description).replace(".small()", controllers));
+        Files.writeString(description(), """
+                package com.example;
+                %s
+                public final class MyKafka implements KafkaClusterDefinition {
+                    public KafkaCluster define() { return %s; }
+                }
+                """.formatted(java[0], java[1]));
         MavenRun generate = MavenRun.withoutCharts(folder, "kafka-k8s:generate");
 
         assertThat(generate.exitCode()).as(generate.output()).isZero();
+        assertThat(generate.output()).doesNotContain("[WARNING]");
         assertThat(folder.resolve("deploy/my-kafka/manifests/60-statefulset-my-kafka-controller.yaml"))
                 .exists();
+    }
+
+    /** Returns the source of the description. */
+    private String generateFirstCluster() throws IOException {
+        createProject(folder);
+        assertThat(MavenRun.withoutCharts(folder, "kafka-k8s:generate").exitCode())
+                .isZero();
+        return Files.readString(description());
+    }
+
+    private Path description() {
+        return folder.resolve("src/main/java/com/example/MyKafka.java");
+    }
+
+    /** The code blocks of one language, from a heading to the end of its page. */
+    private static List<String> blocks(String page, String heading, String language) throws IOException {
+        String text = Files.readString(MavenRun.root().resolve(page));
+        return Pattern.compile("```" + language + "\n(.+?)```", Pattern.DOTALL)
+                .matcher(text.substring(text.indexOf(heading)))
+                .results()
+                .map(block -> block.group(1))
+                .toList();
     }
 
     @Test
