@@ -633,7 +633,7 @@
       </build>
     </profile>
     <profile>
-      <!-- Everything that Maven Central requires, signed, in target/central-publishing: see CONTRIBUTING.md. -->
+      <!-- Everything that Maven Central requires, signed, in target/central-publishing: see docs/reference/publishing.md. -->
       <id>release</id>
       <properties>
         <skipTests>true</skipTests>

@@ -365,7 +365,7 @@
       </properties>
     </profile>
     <profile>
-      <!-- mvn verify -Pscan -am -pl generator-core: kube-score and Pod Security over golden/, see docs/waivers.md. -->
+      <!-- mvn verify -Pscan -am -pl generator-core: kube-score and Pod Security over golden/, see docs/reference/waivers.md. -->
       <id>scan</id>
       <properties>
         <groups>scan</groups>

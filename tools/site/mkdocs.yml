@@ -40,11 +40,15 @@ validation:
 nav:
   - Start:
     - Quick start: README.md
+    - From the first cluster to production: docs/production.md
     - Samples: samples/README.md
     - Take over a running Kafka: docs/takeover.md
     - Copy from another Kafka: docs/mirror-maker.md
   - Describe:
-    - Listeners, TLS and access from outside: docs/listeners.md
+    - Connect clients: docs/listeners.md
+    - TLS and certificates: docs/tls.md
+    - Logins and ACLs: docs/logins.md
+    - Access from outside: docs/outside.md
     - Topics, users and ACLs: docs/topics.md
     - Storage: docs/storage.md
     - Tiered storage: docs/tiered-storage.md
@@ -65,10 +69,10 @@ nav:
     - Gradle: docs/gradle.md
     - A team's repository: docs/team-repository.md
   - Operate:
-    - Sizes, upgrades, backups and leaving: docs/operations.md
+    - Upgrades, backups and leaving: docs/operations.md
     - Lost disks and failed updates: docs/recovery.md
     - Plan a change: docs/plan.md
-    - Effects of changes: docs/changes.md
+    - Effects of changes: docs/reference/changes.md
     - Add and remove brokers: docs/scaling.md
     - From ZooKeeper to KRaft: docs/migration.md
     - Update kafka-k8s: docs/updating.md
@@ -76,6 +80,14 @@ nav:
     - Chart values: docs/reference/chart-values.md
     - Maven goals and parameters: docs/reference/maven-goals.md
     - Metrics: docs/reference/metrics.md
+    - Ports, permissions and Secrets: docs/reference/network.md
+    - Error messages of clients: docs/reference/client-errors.md
+    - Your own images: docs/reference/own-images.md
+    - Input of import: docs/reference/import.md
+    - What MirrorMaker copies: docs/reference/mirror-maker.md
+    - Rules for decorations: docs/reference/decorations.md
+    - Pods with an empty disk: docs/reference/empty-disks.md
+    - Your own companion: docs/reference/own-companion.md
     - Java options (Javadoc):
       - Cluster: docs/reference/cluster.md
       - Brokers: docs/reference/brokers.md
@@ -92,9 +104,10 @@ nav:
     - What is not included: docs/limits.md
     - Alternatives: docs/alternatives.md
     - Security: docs/security.md
-    - Security scanners: docs/waivers.md
-    - Libraries and licences: docs/dependencies.md
+    - Security scanners: docs/reference/waivers.md
+    - Libraries and licences: docs/reference/dependencies.md
     - Benchmarks: docs/benchmarks.md
     - Changelog: CHANGELOG.md
     - Contributing: CONTRIBUTING.md
+    - Publish kafka-k8s: docs/reference/publishing.md
     - End-to-end tests: e2e/README.md

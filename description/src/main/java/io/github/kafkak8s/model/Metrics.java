@@ -59,7 +59,7 @@ public sealed interface Metrics {
     }
 
     /**
-     * Runs the standalone JMX exporter in a sidecar container, from an image that you provide. {@code docs/images.md}
+     * Runs the standalone JMX exporter in a sidecar container, from an image that you provide. {@code docs/reference/own-images.md}
      * shows how to build the image.
      *
      * @param image must contain Java and {@code /opt/jmx_exporter/jmx_prometheus_standalone.jar}. For a different path,

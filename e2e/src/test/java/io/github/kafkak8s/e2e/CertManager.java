@@ -27,7 +27,7 @@ import java.util.regex.Pattern;
  * @param namespace contains the Issuer and the Certificates
  */
 record CertManager(String namespace) {
-    /** The name of the Issuer in docs/listeners.md. */
+    /** The name of the Issuer in charts/kafka/README.md. */
     static final String ISSUER = "kafka-ca";
 
     private static final Pattern YAML = Pattern.compile("(?s)```yaml\n(.*?)```");
@@ -42,17 +42,16 @@ record CertManager(String namespace) {
         }
     }
 
-    /** Applies the recipe for a private CA from docs/listeners.md. */
+    /** Applies the recipe for a private CA from charts/kafka/README.md. */
     void createIssuer() throws IOException {
-        String page = Files.readString(Path.of(System.getProperty("rootDirectory"), "docs/listeners.md"));
+        String page = Files.readString(Path.of(System.getProperty("rootDirectory"), "charts/kafka/README.md"));
         List<String> recipes = YAML.matcher(page)
                 .results()
                 .map(block -> block.group(1))
                 .filter(block -> block.contains("kind: Issuer"))
                 .toList();
         assertThat(recipes).as("recipes for an Issuer").hasSize(1);
-        client().resourceList(recipes.get(0).replace("namespace: kafka}", "namespace: " + namespace + "}"))
-                .create();
+        client().resourceList(recipes.get(0)).inNamespace(namespace).create();
     }
 
     /** Requests a renewal as {@code cmctl renew} does, and waits until the Secret contains the new certificate. */

@@ -24,9 +24,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What the generator says of each change in the catalogue fits what the products do, and docs/changes.md tells it. */
+/** What the generator says of each change in the catalogue fits what the products do, and docs/reference/changes.md tells it. */
 class ChangesPageTest {
-    private static final Path DOCUMENT = Samples.root().resolve("docs/changes.md");
+    private static final Path DOCUMENT = Samples.root().resolve("docs/reference/changes.md");
     private static final Refresh REFRESH = new Refresh("changes.refresh", ChangesPageTest.class);
     private static final Map<Change, Changes> COMPARED = new HashMap<>();
 
@@ -83,8 +83,8 @@ class ChangesPageTest {
                 # How changes affect a running cluster
 
                 Find your change in the first column. The column *Result* shows what happens if you make only that change.
-                "Refused" means that `generate` stops. To "accept" a refused change, [list it in `acceptedChanges`](plan.md#accept-a-refused-change). Bold text shows
-                the damage if you force the change into Kubernetes, and past the [pods' own checks](recovery.md).
+                "Refused" means that `generate` stops. To "accept" a refused change, [list it in `acceptedChanges`](../plan.md#accept-a-refused-change). Bold text shows
+                the damage if you force the change into Kubernetes, and past the [pods' own checks](../recovery.md).
 
                 The tests for this page stopped all pods, made the change, and started the pods again. A rolling update mixes old and new pods,
                 and can do more harm.

@@ -160,7 +160,7 @@ class ValuesPageTest {
         text.append("""
 
                 `service.type` is also deprecated, and has no replacement. It sets the type of the bootstrap Service, but brokers still advertise addresses
-                inside the Kubernetes cluster. For external clients, add a [listener](../listeners.md#access-from-outside) to the description.
+                inside the Kubernetes cluster. For external clients, add a [listener](../outside.md) to the description.
 
                 A `terminationGracePeriodSeconds` below 210 is deprecated. Such a value covers only the shutdown, and not the wait for replicas before it.
                 The chart adds that wait, so 120 usually becomes 300.

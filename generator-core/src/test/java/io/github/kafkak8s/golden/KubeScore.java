@@ -27,7 +27,7 @@ final class KubeScore {
 
     /** Scores the manifests of one cluster together: some checks look for the Service or the PDB of a StatefulSet. */
     Score score(List<Path> manifests) throws IOException, InterruptedException {
-        // An annotation in a manifest is no waiver: only docs/waivers.md has reasons.
+        // An annotation in a manifest is no waiver: only docs/reference/waivers.md has reasons.
         GoTool.Result result = tool.run(
                 List.of(
                         "score",

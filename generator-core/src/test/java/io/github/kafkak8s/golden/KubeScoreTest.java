@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What kube-score finds in the goldens is waived in docs/waivers.md, and nothing else is. */
+/** What kube-score finds in the goldens is waived in docs/reference/waivers.md, and nothing else is. */
 @Tag("scan")
 class KubeScoreTest {
     private static final List<Path> SCORED = new ArrayList<>();
@@ -30,7 +30,7 @@ class KubeScoreTest {
     @BeforeAll
     static void scoreGoldens() throws IOException, InterruptedException {
         kubeScore = KubeScore.find();
-        waivers = Waiver.parse(Files.readString(Samples.root().resolve("docs/waivers.md")));
+        waivers = Waiver.parse(Files.readString(Samples.root().resolve("docs/reference/waivers.md")));
         for (Map.Entry<String, KafkaCluster> sample : Samples.all().entrySet()) {
             Score score = kubeScore.score(Samples.manifests(
                     Samples.golden(sample.getKey(), sample.getValue()).resolve("manifests")));

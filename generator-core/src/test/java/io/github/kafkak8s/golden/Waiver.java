@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A finding that is accepted: a row of the table in docs/waivers.md.
+ * A finding that is accepted: a row of the table in docs/reference/waivers.md.
  *
  * @param where {@code all}, or a glob for kind, namespace and name, separated by slashes
  */

@@ -93,13 +93,6 @@ class PlanValuesTest {
     }
 
     @Test
-    void theManualShowsARealPlan() {
-        assertThat(Samples.root().resolve("docs/plan.md"))
-                .content()
-                .contains(PlanText.of(Planned.between(SHOP, RESIZED)).replaceFirst("shop", "shop (ShopKafka)"));
-    }
-
-    @Test
     void textMarkdownAndJsonHaveTheSameValues() {
         Plan plan = Planned.between(SHOP, RESIZED);
 

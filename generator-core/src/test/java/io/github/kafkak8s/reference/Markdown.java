@@ -86,7 +86,7 @@ final class Markdown extends SimpleDocTreeVisitor<String, Void> {
     @Override
     public String visitLiteral(LiteralTree literal, Void none) {
         String code = spaced(literal.getBody().getBody()).strip();
-        return code.matches("docs/[a-z-]+[.]md") ? "[" + code + "](../" + code.substring(5) + ")" : "`" + code + "`";
+        return code.matches("docs/[a-z/-]+[.]md") ? "[" + code + "](../" + code.substring(5) + ")" : "`" + code + "`";
     }
 
     @Override

@@ -16,10 +16,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What our artifacts bring onto the class path of a project, and how docs/dependencies.md accounts for it. */
+/** What our artifacts bring onto the class path of a project, and how docs/reference/dependencies.md accounts for it. */
 @Tag("thorough")
 class ClassPathIT {
-    private static final Path PAGE = MavenRun.root().resolve("docs/dependencies.md");
+    private static final Path PAGE = MavenRun.root().resolve("docs/reference/dependencies.md");
     private static final String REFRESH = "dependencies.refresh";
     private static final String HEAD = "|---|---|---|\n";
     private static final Pattern REASON = Pattern.compile("\\| `(\\S+)` .*\\| (.+) \\|\n");

@@ -141,7 +141,7 @@ class DecorationsIT {
     }
 
     private static String dependencies() throws IOException {
-        String docs = Files.readString(MavenRun.root().resolve("docs/decorations.md"));
+        String docs = Files.readString(MavenRun.root().resolve("docs/reference/decorations.md"));
         return Pattern.compile("<dependency>.*?</dependency>", Pattern.DOTALL)
                 .matcher(docs)
                 .results()

@@ -27,7 +27,7 @@ record Releaser(Path home, Path key, String umask, String options) {
         return sources().resolve("target/central-staging");
     }
 
-    /** Copies the work tree, also what is not committed yet, and sets the version and the address as CONTRIBUTING.md tells it. */
+    /** Copies the work tree, also what is not committed yet, and sets the version and the address as docs/reference/publishing.md says. */
     void checkOut(String version) throws IOException, InterruptedException {
         Files.createDirectories(sources());
         run(

@@ -36,7 +36,7 @@ public record Cmak(CompanionSettings settings, String loginSecret) implements Co
     private static final String KAFKA_VERSION = "3.1.0";
 
     /**
-     * Runs CMAK from an image that you build, because the CMAK project publishes none. {@code docs/images.md} shows how to build the image.
+     * Runs CMAK from an image that you build, because the CMAK project publishes none. {@code docs/reference/own-images.md} shows how to build the image.
      *
      * @param image an image that contains {@code bash}, and CMAK in {@code /opt/cmak}
      * @param loginSecret the name of an existing Secret with the keys {@code username} and {@code password}, such as a Secret of type

@@ -15,7 +15,7 @@ import java.util.SortedMap;
 /**
  * A companion is a program that is deployed with the cluster. It runs in its own Deployment, or as a sidecar container in each broker pod.
  *
- * <p>To run a program that kafka-k8s does not include, write a record that implements {@code Companion}. {@code docs/companions.md} has an
+ * <p>To run a program that kafka-k8s does not include, write a record that implements {@code Companion}. {@code docs/reference/own-companion.md} has an
  * example. For the same cluster, each method must always return the same result.
  *
  * @param <C> the companion's own type, so that calls can be chained

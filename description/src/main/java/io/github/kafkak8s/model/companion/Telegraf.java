@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 
 /**
  * Telegraf runs in each broker pod, and sends the broker's metrics to a database every 30 seconds. Use it if you do not run Prometheus.
- * {@code docs/metrics.md} lists the metrics.
+ * {@code docs/reference/metrics.md} lists the metrics.
  *
  * @param settings image and resources
  * @param outputs the {@code [[outputs.…]]} sections of Telegraf's configuration

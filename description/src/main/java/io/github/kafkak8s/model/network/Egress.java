@@ -5,7 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * {@code Egress} lists the connections that the cluster's pods may open. {@code docs/security.md} shows which pods connect to what.
+ * {@code Egress} lists the connections that the cluster's pods may open. {@code docs/reference/network.md} shows which pods connect to what.
  *
  * @param dns the DNS servers; an empty list allows all addresses
  * @param apiServer the endpoints of the Kubernetes API server

@@ -28,7 +28,7 @@ public final class SecurityKeys {
         if (setting.contains("oauthbearer")
                 && layout.clientListeners().stream()
                         .allMatch(listener -> listener.tokens().isEmpty())) {
-            return "is set by the generator for listeners with tokens. Remove it, and use Listener.oauth(…), as in docs/listeners.md.";
+            return "is set by the generator for listeners with tokens. Remove it, and use Listener.oauth(…), as in docs/logins.md.";
         }
         if (setting.contains("gssapi") || setting.contains("kerberos")) {
             return "belongs to logins with Kerberos, which are not supported. Remove it, and use Listener.oauth(…) or Listener.scram(…).";

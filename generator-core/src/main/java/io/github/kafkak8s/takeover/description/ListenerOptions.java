@@ -76,7 +76,7 @@ record ListenerOptions(
                                 service,
                                 "clients outside Kubernetes use the listener " + name
                                         + ", which has a different port on each broker (" + address.port()
-                                        + "). Describe the listener yourself, with a single port and Access.nodePorts(…); see docs/listeners.md."));
+                                        + "). Describe the listener yourself, with a single port and Access.nodePorts(…); see docs/outside.md."));
     }
 
     /** Brokers advertise the same addresses as before, if Services that stay lead from there to each pod. */
@@ -114,7 +114,7 @@ record ListenerOptions(
                                 ? ", but its addresses are missing from the kafka-k8s.meta file."
                                         + " Run import without -Dkafka-k8s.meta, and recreate the file with the command that it prints."
                                 : ", but not every broker has its own Service for this listener."
-                                        + " Describe the listener yourself, with access(…); see docs/listeners.md."));
+                                        + " Describe the listener yourself, with access(…); see docs/outside.md."));
         return Optional.empty();
     }
 
@@ -165,7 +165,7 @@ record ListenerOptions(
                                 : old.tls()
                                         ? " uses TLS without a login, which kafka-k8s does not offer."
                                         : " has a protocol that the input does not show.")
-                        + " Describe the listener yourself, with Listener.scram or Listener.mutualTls; see docs/listeners.md.");
+                        + " Describe the listener yourself, with Listener.scram or Listener.mutualTls; see docs/logins.md.");
         return Optional.empty();
     }
 
@@ -208,7 +208,7 @@ record ListenerOptions(
                             "service:" + name,
                             service,
                             "clients outside Kubernetes bootstrap from this Service, but the new Service is reachable"
-                                    + " only from inside. For outside clients, add a listener with access(…); see docs/listeners.md.");
+                                    + " only from inside. For outside clients, add a listener with access(…); see docs/outside.md.");
                 }
                 service.otherwise(Outcome.OURS, "the generated Service has the same name and selects the new pods");
                 bootstrap = becomesHeadless ? bootstrap : Optional.of(name);

@@ -22,7 +22,7 @@ public record PasswordOptions(KafkaSet brokers, JaasEntries entries, ImportProbl
                     "login:" + old.name(),
                     old.field(),
                     "clients can log in to the listener " + old.name() + " with " + String.join(" and ", others)
-                            + ", which import does not carry over. For tokens, add Listener.oauth yourself; see docs/listeners.md.");
+                            + ", which import does not carry over. For tokens, add Listener.oauth yourself; see docs/logins.md.");
         }
         if (old.hasPasswords() && old.asksForCertificate()) {
             findings.add(
@@ -40,7 +40,7 @@ public record PasswordOptions(KafkaSet brokers, JaasEntries entries, ImportProbl
                         field,
                         "this class checks the passwords of the listener " + old.name()
                                 + ", but the new brokers do not use the class."
-                                + " Its users would be locked out. List them with plainUsers(…); see docs/listeners.md.");
+                                + " Its users would be locked out. List them with plainUsers(…); see docs/logins.md.");
             }
         });
     }

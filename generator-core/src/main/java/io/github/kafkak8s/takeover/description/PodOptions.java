@@ -41,7 +41,7 @@ public record PodOptions(KafkaSet set, String path, Choices choices) {
                 .filter(container -> container != set.container())
                 .forEach(beside -> beside.became(
                         Outcome.LEFT,
-                        "a sidecar container. If you still need it, add it with additions(…); see docs/pods.md"));
+                        "a sidecar container. If you still need it, add it with container(…); see docs/pods.md"));
         Field options = set.variable("KAFKA_HEAP_OPTS");
         JavaExpression<G> pods =
                 new ResourceOptions(set.container().at("resources"), path, choices).of(group, options, heap(options));

@@ -114,7 +114,7 @@ public final class CopiedBrokers {
                         "service:" + service.name(),
                         service,
                         "clients outside Kubernetes bootstrap from this Service, but the new cluster is reachable only from inside."
-                                + " For outside clients, add a listener with access(…); see docs/listeners.md."));
+                                + " For outside clients, add a listener with access(…); see docs/outside.md."));
         cluster =
                 NewCluster.withListeners(cluster, clients, first.hasAuthorizer(), findings, passwords::withPlainUsers);
         selectors(cluster.value(), findings);

@@ -77,7 +77,7 @@ final class NewCluster {
                 listeners.stream().noneMatch(old -> old.hasLogin() || old.tls()) || onlyPlaintext(clients)
                         ? cluster
                         : cluster.because(
-                                        "Name an Issuer of cert-manager, or use Certificates.secret(…); see docs/listeners.md.")
+                                        "Name an Issuer of cert-manager, or use Certificates.secret(…); see docs/tls.md.")
                                 .change(
                                         KafkaCluster::security,
                                         "s",

@@ -48,9 +48,9 @@ public final class Catalogue {
 
     private static final String COPY = "Copy the topics to a new cluster.";
     private static final String POOL = "Move to a new pool.";
-    private static final String REBALANCE = "Add [`rebalancing(…)`](scaling.md) to move replicas to the new brokers.";
+    private static final String REBALANCE = "Add [`rebalancing(…)`](../scaling.md) to move replicas to the new brokers.";
     private static final String DISKS = "To *move to a new pool*, add a `brokerPool(…)` and empty the old"
-            + " brokers with [`leaving(…)`](scaling.md). You can never remove the first old broker. In combined mode, you cannot remove brokers that are also controllers."
+            + " brokers with [`leaving(…)`](../scaling.md). You can never remove the first old broker. In combined mode, you cannot remove brokers that are also controllers."
             + " Keep such brokers running, and empty them with `kafka-reassign-partitions.sh`. The refusal `claim-size` covers both size and StorageClass.";
 
     private Catalogue() {}
@@ -86,7 +86,7 @@ public final class Catalogue {
                 Change.of("Upgrade Kafka (patch)", SMALL.version(KafkaVersion.of("4.3.0")), SMALL),
                 Change.of("Upgrade Kafka (minor or major)", SMALL.version(KafkaVersion.V3_9_1), SMALL)
                         .advice("Apply it. When you are sure that you will not downgrade,"
-                                + " [finalize the upgrade](operations.md#how-do-i-upgrade-kafka)."),
+                                + " [finalize the upgrade](../operations.md#upgrade-kafka)."),
                 Change.of(
                                 "Finalize a Kafka upgrade",
                                 SMALL,
@@ -110,13 +110,13 @@ public final class Catalogue {
                                 DEDICATED,
                                 b -> b.rack(Rack.ofZone(Image.of("registry.example.com/kubectl:1.34.0"))))
                         .advice("Existing replicas do not move. After the restart, add"
-                                + " [`rebalancing(…)`](scaling.md), or rerun its Job."),
+                                + " [`rebalancing(…)`](../scaling.md), or rerun its Job."),
                 brokers(
                                 "Lower the default replication factor",
                                 DEDICATED,
                                 b -> b.config(c -> c.defaultReplicationFactor(2)))
                         .advice(
-                                "For existing topics, [set `replicationFactor`](scaling.md#change-the-replication-factor)."));
+                                "For existing topics, [set `replicationFactor`](../scaling.md#change-the-replication-factor)."));
     }
 
     private static List<Change> size() {
@@ -124,14 +124,14 @@ public final class Catalogue {
                 brokers("3 → 5 brokers", DEDICATED, b -> b.count(5)).advice(REBALANCE),
                 Change.of("5 → 3 brokers", DEDICATED.brokers(Brokers.of(5)), DEDICATED)
                         .fate(Fate.LOST)
-                        .advice("First empty two brokers with [`leaving(2)`](scaling.md)."),
+                        .advice("First empty two brokers with [`leaving(2)`](../scaling.md)."),
                 Change.of("1 → 3 brokers in combined mode", SMALL, COMBINED)
                         .fate(Fate.LOST)
-                        .advice("Set [`voters(1)`](scaling.md#combined-mode)."),
+                        .advice("Set [`voters(1)`](../scaling.md#combined-mode)."),
                 brokers("3 → 4 brokers in combined mode", COMBINED, b -> b.count(4))
                         .advice(REBALANCE),
                 brokers("3 → 5 brokers in combined mode", COMBINED, b -> b.count(5))
-                        .advice("Set [`voters(3)`](scaling.md#combined-mode)."),
+                        .advice("Set [`voters(3)`](../scaling.md#combined-mode)."),
                 Change.of(
                                 "3 → 5 brokers in combined mode, with `voters(3)`",
                                 COMBINED,
@@ -145,7 +145,7 @@ public final class Catalogue {
                         .advice(REBALANCE),
                 Change.of("Remove a broker pool", DEDICATED.brokerPool("bulk", bulk()), DEDICATED)
                         .fate(Fate.LOST)
-                        .advice("First empty it with [`leaving(…)`](scaling.md)."),
+                        .advice("First empty it with [`leaving(…)`](../scaling.md)."),
                 Change.of(
                                 "Rename a broker pool",
                                 DEDICATED.brokerPool("bulk", bulk()),
@@ -158,13 +158,13 @@ public final class Catalogue {
         return List.of(
                 brokers("Enlarge claims", DEDICATED, b -> b.storage(TWENTY))
                         .refused(TEMPLATE)
-                        .advice("Add [`grownFrom(…)`](storage.md) with the old size."),
+                        .advice("Add [`grownFrom(…)`](../storage.md) with the old size."),
                 brokers("Enlarge claims with `grownFrom`", DEDICATED, b -> b.storage(TWENTY.grownFrom(TEN.size())))
                         .refused("PersistentVolumeClaim: .spec.resources.requests.storage (conflict)")
                         .advice("Run `kubectl apply` with `--server-side --force-conflicts`."),
                 brokers("Set a VolumeAttributesClass", DEDICATED, b -> b.storage(TEN.attributesClass("fast")))
                         .refused(TEMPLATE)
-                        .advice("Run the [commands](storage.md#change-iops-or-throughput) that `plan` prints."),
+                        .advice("Run the [commands](../storage.md#change-iops-or-throughput) that `plan` prints."),
                 Change.of("Shrink claims", DEDICATED.brokers(Brokers.of(3).storage(TWENTY)), DEDICATED)
                         .refused(TEMPLATE)
                         .advice(POOL),
@@ -241,10 +241,10 @@ public final class Catalogue {
                         .advice(COPY),
                 Change.of("3 → 5 dedicated controllers", DEDICATED, COMBINED.coordination(KRaft.dedicated(5)))
                         .advice(
-                                "Apply [`dynamicQuorum()`](scaling.md#change-the-number-of-controllers), and run the plan's `kafka-features.sh` command. Then accept the change."),
+                                "Apply [`dynamicQuorum()`](../scaling.md#change-the-number-of-controllers), and run the plan's `kafka-features.sh` command. Then accept the change."),
                 Change.of("5 → 3 controllers before Kafka 4.4", dynamic(5), dynamic(3))
                         .advice(
-                                "Upgrade to Kafka 4.4 first, or you [cannot finalize a later Kafka](scaling.md#remove-controllers)."),
+                                "Upgrade to Kafka 4.4 first, or you [cannot finalize a later Kafka](../scaling.md#remove-controllers)."),
                 Change.of("1 → 3 dedicated controllers", COMBINED.coordination(KRaft.dedicated(1)), DEDICATED)
                         .fate(Fate.LOST)
                         .advice(COPY),
@@ -252,7 +252,7 @@ public final class Catalogue {
                         .advice("Keep three."),
                 Change.of("ZooKeeper → KRaft", ZOOKEEPER, ZOOKEEPER.coordination(KRaft.dedicated(3)))
                         .fate(Fate.STOPPED)
-                        .advice("Use [`KRaft.migration(…)`](migration.md)."));
+                        .advice("Use [`KRaft.migration(…)`](../migration.md)."));
     }
 
     private static KafkaCluster dynamic(int controllers) {
@@ -269,7 +269,7 @@ public final class Catalogue {
         Listener scram = Listener.scram("client", 9092);
         return List.of(
                 Change.of("Turn on TLS at once", DEDICATED, secured)
-                        .advice("Take the [three steps](listeners.md#turn-on-tls-for-a-running-cluster) below."),
+                        .advice("Take the [three steps](../tls.md#turn-on-tls-for-a-running-cluster) below."),
                 Change.of("TLS step 1: `TlsStep.OFFERED`", DEDICATED, offered)
                         .advice("Wait until all pods have restarted."),
                 Change.of("TLS step 2: `TlsStep.USED`", offered, used)
@@ -307,7 +307,7 @@ public final class Catalogue {
                                 "Turn NetworkPolicies back on",
                                 DEDICATED.networking(n -> n.networkPolicies(false)),
                                 DEDICATED)
-                        .advice("List the clients in [`peers(…)`](listeners.md), or use `anyPeer()`."),
+                        .advice("List the clients in [`peers(…)`](../listeners.md), or use `anyPeer()`."),
                 Change.of(
                                 "Remove a listener",
                                 DEDICATED.listeners(client, Listener.plaintext("batch", 9096)),

@@ -23,7 +23,7 @@ final class ClientCatalogue {
         KafkaCluster meshed = cluster.networking(n -> n.mesh(ServiceMesh.ISTIO_AMBIENT));
         return List.of(
                 Change.of("Add an application in another namespace", secured.applications(billing), inShop)
-                        .advice("Create [the namespace](topics.md#applications-in-other-namespaces) first."),
+                        .advice("Create [the namespace](../topics.md#applications-in-other-namespaces) first."),
                 Change.of("Move an application to another namespace", secured.applications(billing, cart), inShop)
                         .advice("First copy its password with the command that `plan` prints."),
                 Change.of("Remove the last application of a namespace", inShop, secured.applications(billing))
@@ -42,12 +42,12 @@ final class ClientCatalogue {
                         .advice("First check that no client has the old address in `bootstrap.servers`."
                                 + " If you supply the certificate, add the new host to it."),
                 Change.of("Join Istio's ambient mesh", cluster, meshed)
-                        .advice("Apply [`mesh(…)`](mesh.md) before you add the pods to the mesh."),
+                        .advice("Apply [`mesh(…)`](../mesh.md) before you add the pods to the mesh."),
                 Change.of("Leave Istio's ambient mesh", meshed, cluster)
                         .advice("First remove the pods from the mesh. Otherwise, the NetworkPolicies block all"
                                 + " their connections."),
                 Change.of("Join a mesh with sidecars", cluster, cluster.networking(n -> n.mesh(ServiceMesh.LINKERD)))
-                        .advice("Apply [`mesh(…)`](mesh.md) before you add the pods to the mesh."));
+                        .advice("Apply [`mesh(…)`](../mesh.md) before you add the pods to the mesh."));
     }
 
     private static Access bootstrap(Access.Addresses names, String host) {

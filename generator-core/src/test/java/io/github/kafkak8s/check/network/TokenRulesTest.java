@@ -45,7 +45,7 @@ class TokenRulesTest {
         assertThat(problems(scram.brokers(scram.brokers().config(c -> c.set(key, "OAUTHBEARER")))))
                 .isEqualTo("brokers.config[" + key
                         + "]: is set by the generator for listeners with tokens. Remove it, and use"
-                        + " Listener.oauth(…), as in docs/listeners.md.");
+                        + " Listener.oauth(…), as in docs/logins.md.");
         assertThat(problems(scram.brokers(scram.brokers().config(c -> c.set(key, "GSSAPI")))))
                 .isEqualTo("brokers.config[" + key
                         + "]: belongs to logins with Kerberos, which are not supported. Remove it, and use"
