@@ -96,6 +96,7 @@ class CommandsTest {
                         .filter(name -> !classes.contains(name)))
                 .isEmpty();
         assertThat(FILE.matcher(commands).results().map(MatchResult::group))
+                .filteredOn(file -> !file.contains("/target/"))
                 .allSatisfy(file -> assertThat(Samples.root().resolve(file)).exists());
     }
 

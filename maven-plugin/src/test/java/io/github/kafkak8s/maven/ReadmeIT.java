@@ -1,11 +1,11 @@
 package io.github.kafkak8s.maven;
 
-import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -63,8 +63,7 @@ class ReadmeIT {
         assertThat(shown).hasSize(2);
 
         Files.writeString(description(), source.replace("ofDays(7)", "ofDays(3)"));
-        assertThat(MavenRun.withoutCharts(folder, "kafka-k8s:plan").output())
-                .containsIgnoringWhitespaces(shown.get(0));
+        assertThat(MavenRun.withoutCharts(folder, "kafka-k8s:plan").output()).containsIgnoringWhitespaces(shown.get(0));
 
         Files.writeString(description(), source.replace("named(\"my-kafka\")", "named(\"shop\")"));
         MavenRun generate = MavenRun.withoutCharts(folder, "kafka-k8s:generate");
@@ -76,7 +75,8 @@ class ReadmeIT {
     @Test
     void theWayToProductionIsNotRefused() throws IOException, InterruptedException {
         generateFirstCluster();
-        String[] java = blocks("docs/production.md", "## Install", "java").get(0).split("\n\n", -1);
+        String[] java =
+                blocks("docs/production.md", "## Install", "java").get(0).split("\n\n", -1);
         String removal = blocks("docs/production.md", "## Install", "sh")
                 .get(0)
                 .lines()

@@ -73,19 +73,18 @@ final class NewCluster {
             old.field().otherwise(Outcome.OURS, "the new cluster has a listener for the same clients");
             clients.add(old.field().at("networkPolicyPeers").isPresent() ? listener : listener.call(Listener::anyPeer));
         }
-        JavaExpression<KafkaCluster> secured =
-                listeners.stream().noneMatch(old -> old.hasLogin() || old.tls()) || onlyPlaintext(clients)
-                        ? cluster
-                        : cluster.because(
-                                        "Name an Issuer of cert-manager, or use Certificates.secret(…); see docs/tls.md.")
-                                .change(
-                                        KafkaCluster::security,
-                                        "s",
-                                        Security.none(),
-                                        security -> security.with(
-                                                        Security::certificates,
-                                                        JavaExpression.of(Certificates::issuedBy, "kafka-ca"))
-                                                .call(Security::acls, acls));
+        JavaExpression<KafkaCluster> secured = listeners.stream().noneMatch(old -> old.hasLogin() || old.tls())
+                        || onlyPlaintext(clients)
+                ? cluster
+                : cluster.because("Name an Issuer of cert-manager, or use Certificates.secret(…); see docs/tls.md.")
+                        .change(
+                                KafkaCluster::security,
+                                "s",
+                                Security.none(),
+                                security -> security.with(
+                                                Security::certificates,
+                                                JavaExpression.of(Certificates::issuedBy, "kafka-ca"))
+                                        .call(Security::acls, acls));
         return secured.withAll(KafkaCluster::listeners, clients, Listener[]::new);
     }
 

@@ -48,7 +48,8 @@ public final class Catalogue {
 
     private static final String COPY = "Copy the topics to a new cluster.";
     private static final String POOL = "Move to a new pool.";
-    private static final String REBALANCE = "Add [`rebalancing(…)`](../scaling.md) to move replicas to the new brokers.";
+    private static final String REBALANCE =
+            "Add [`rebalancing(…)`](../scaling.md) to move replicas to the new brokers.";
     private static final String DISKS = "To *move to a new pool*, add a `brokerPool(…)` and empty the old"
             + " brokers with [`leaving(…)`](../scaling.md). You can never remove the first old broker. In combined mode, you cannot remove brokers that are also controllers."
             + " Keep such brokers running, and empty them with `kafka-reassign-partitions.sh`. The refusal `claim-size` covers both size and StorageClass.";
