@@ -1,15 +1,19 @@
 {{- define "kafka-k8s.fast.losses" -}}
 {{- $root := first . }}
 {{- $limits := list
-  (list "log.retention.ms" "retention.ms" "" "Kafka then deletes older records.")
-  (list "log.retention.bytes" "retention.bytes" "-1" "Kafka then deletes the oldest records of larger partitions.")
-  (list "offsets.retention.minutes" "" "10080" "Consumer groups without members then lose their offsets sooner.")
-  (list "log.cleaner.delete.retention.ms" "delete.retention.ms" "86400000" "Slow consumers of compacted topics can then miss deletions.")
-  (list "max.connections" "" "2147483647" "Clients beyond this limit cannot connect.")
-  (list "max.connections.per.ip" "" "2147483647" "Clients beyond this limit cannot connect.")
-  (list "message.max.bytes" "max.message.bytes" "1048588" "Kafka then rejects larger records.")
-  (list "min.insync.replicas" "min.insync.replicas" "1" "Acknowledged records then survive the loss of fewer brokers.")
-  (list "socket.request.max.bytes" "" "104857600" "Kafka then rejects larger requests.")
+  (list "log.retention.ms" "retention.ms" "" "" "Kafka then deletes older records.")
+  (list "log.retention.bytes" "retention.bytes" "-1" "" "Kafka then deletes the oldest records of larger partitions.")
+  (list "offsets.retention.minutes" "" "10080" "" "Consumer groups without members then lose their offsets sooner.")
+  (list "log.cleaner.delete.retention.ms" "delete.retention.ms" "86400000" "" "Slow consumers of compacted topics can then miss deletions.")
+  (list "max.connections" "" "2147483647" "" "Clients beyond this limit cannot connect.")
+  (list "max.connections.per.ip" "" "2147483647" "" "Clients beyond this limit cannot connect.")
+  (list "message.max.bytes" "max.message.bytes" "1048588" "" "Kafka then rejects larger records.")
+  (list "min.insync.replicas" "min.insync.replicas" "1" "" "Acknowledged records then survive the loss of fewer brokers.")
+  (list "socket.request.max.bytes" "" "104857600" "" "Kafka then rejects larger requests.")
+  (list "log.cleanup.policy" "cleanup.policy" "delete" "compact" "Kafka then deletes all but the newest record of each key.")
+  (list "log.cleanup.policy" "cleanup.policy" "delete" "delete" "Kafka then deletes old records, even the newest of a key.")
+  (list "unclean.leader.election.enable" "unclean.leader.election.enable" "false" "true" "Acknowledged records can then be lost.")
+  (list "" "remote.log.delete.on.disable" "false" "true" "Without remote.storage.enable, Kafka then deletes the records in remote storage.")
 }}
 {{- $brokers := list }}
 {{- range $name, $running := index . 1 }}
@@ -25,7 +29,9 @@
 {{- if eq (len $both) 2 }}
 {{- $brokers = $brokers | default $both }}
 {{- range $limits }}
-{{- include "kafka-k8s.fast.lowerLimit" (list $name (first .) (get (first $both) (first .)) (get (last $both) (first .)) (last .)) }}
+{{- if not (has (first .) (list "" "min.insync.replicas")) }}
+{{- include "kafka-k8s.fast.loss" (list $name (first .) (get (first $both) (first .)) (get (last $both) (first .)) (index . 3) (last .)) }}
+{{- end }}
 {{- end }}
 {{- end }}
 {{- end }}
@@ -36,17 +42,21 @@
 {{- range $topic, $file := include "kafka-k8s.fast.topics" $root | mustFromJson }}
 {{- if eq $file (get $files $topic) }}
 {{- else if hasPrefix "deleted=" $file }}
-Warning: a Job deletes the topic {{ $topic }} and all its records. You cannot undo this.
+Warning: a Job deletes the topic {{ $topic }} and all its records, if it exists. You cannot undo this.
 {{- else if and (hasKey $files $topic) (not (hasPrefix "deleted=" (get $files $topic))) }}
 {{- $was := include "kafka-k8s.fast.properties" (dict "server.properties" (get $files $topic)) | mustFromJson }}
 {{- $is := include "kafka-k8s.fast.properties" (dict "server.properties" $file) | mustFromJson }}
-{{- include "kafka-k8s.fast.lowerLimit" (list (print "topic " $topic) "partitions" ($was.partitions | default "0") $is.partitions "Kafka cannot remove partitions, so the Job will fail.") }}
+{{- include "kafka-k8s.fast.loss" (list (print "topic " $topic) "partitions" ($was.partitions | default "0") $is.partitions "" "Kafka cannot remove partitions, so the Job will fail.") }}
+{{- $expires := get $is "cleanup.policy" | default (get (last $brokers) "log.cleanup.policy") | contains "delete" }}
 {{- range $limits }}
 {{- $key := index . 1 }}
-{{- if and $key (or (hasKey $was $key) (hasKey $is $key)) }}
+{{- $isRetention := hasPrefix "retention." $key }}
+{{- if and $key (or (hasKey $was $key) (hasKey $is $key)) (or $expires (not $isRetention)) }}
+{{- $isKept := and (not (hasKey $is $key)) (or $isRetention (eq $key "cleanup.policy")) }}
+{{- $effect := ternary "This would delete records, so the Job will keep the old value, and fail. Set the value that you want." (last .) $isKept }}
 {{- $from := get $was $key | default (get (first $brokers) (first .)) }}
 {{- $to := get $is $key | default (get (last $brokers) (first .)) }}
-{{- include "kafka-k8s.fast.lowerLimit" (list (print "topic " $topic) $key $from $to (last .)) }}
+{{- include "kafka-k8s.fast.loss" (list (print "topic " $topic) $key $from $to (index . 3) $effect) }}
 {{- end }}
 {{- end }}
 {{- end }}
@@ -54,8 +64,13 @@ Warning: a Job deletes the topic {{ $topic }} and all its records. You cannot un
 {{- end }}
 {{- end }}
 
-{{- define "kafka-k8s.fast.lowerLimit" -}}
-{{- if regexMatch "^[+-]?[0-9]+ [+]?[0-9]+$" (printf "%v %v" (index . 2) (index . 3)) }}
+{{- define "kafka-k8s.fast.loss" -}}
+{{- $word := index . 4 }}
+{{- if $word }}
+{{- if and (index . 3 | lower | contains $word) (not (index . 2 | lower | contains $word)) }}
+Warning: {{ first . }}: {{ index . 1 }} changes to {{ index . 3 }}. {{ last . }}
+{{- end }}
+{{- else if regexMatch "^[+-]?[0-9]+ [+]?[0-9]+$" (printf "%v %v" (index . 2) (index . 3)) }}
 {{- $from := include "kafka-k8s.fast.whole" (index . 2) | int64 }}
 {{- $to := include "kafka-k8s.fast.whole" (index . 3) | int64 }}
 {{- if or (lt $from 0) (lt $to $from) }}
