@@ -36,9 +36,7 @@
 {{- end }}
 {{- end }}
 {{- if and $brokers $root.Values.topics }}
-{{- $name := include "kafka-k8s.kafka.fullname" $root | printf "%s-topics" }}
-{{- $running := lookup "v1" "ConfigMap" $root.Release.Namespace $name }}
-{{- $files := $running.data | default dict }}
+{{- $files := (index . 2).data | default dict }}
 {{- range $topic, $file := include "kafka-k8s.kafka.topics" $root | mustFromJson }}
 {{- if eq $file (get $files $topic) }}
 {{- else if hasPrefix "deleted=" $file }}

@@ -1,6 +1,6 @@
 {{- /*
-Settings and topics with which an upgrade deletes records or turns away clients, each in a line. Arguments: the root, the StatefulSets
-before and after.
+Settings and topics with which an upgrade deletes records or turns away clients, each in a line. Arguments: the root, the running
+StatefulSets, the running ConfigMap of the topics, the new StatefulSets.
 */}}
 {{- define "[= prefix =].losses" -}}
 {{- $root := first . }}
@@ -31,9 +31,7 @@ before and after.
 {{- end }}
 {{- end }}
 {{- if and $brokers $root.Values.topics }}
-{{- $name := include "[= prefix =].fullname" $root | printf "%s-topics" }}
-{{- $running := lookup "v1" "ConfigMap" $root.Release.Namespace $name }}
-{{- $files := $running.data | default dict }}
+{{- $files := (index . 2).data | default dict }}
 {{- range $topic, $file := include "[= prefix =].topics" $root | fromJson }}
 {{- if eq $file (get $files $topic) }}
 {{- else if hasPrefix "deleted=" $file }}
