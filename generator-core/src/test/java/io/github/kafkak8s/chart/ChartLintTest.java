@@ -153,7 +153,9 @@ class ChartLintTest {
     void onlyHarmlessFunctionsAreUsed(String base) {
         Set<String> rendering = new TreeSet<>();
         ChartFolder.files(base).forEach((name, text) -> {
-            assertThat(text).as("order of keys").doesNotContainPattern("keys [$.][\\w.$]*(?! \\| sortAlpha)[ )]");
+            assertThat(text)
+                    .as("order of keys")
+                    .doesNotContainPattern("(?<![$])keys [$.][\\w.$]*(?! \\| sortAlpha)[ )]");
             if (name.startsWith("templates/") && !COMPARISONS.contains(name)) {
                 rendering.addAll(functions(text));
             }
