@@ -47,11 +47,37 @@ class TopicNotesTest {
         KafkaCluster forever = CLUSTER.topics(ORDERS.config("retention.ms", "-1"));
 
         assertThat(changes(forever, CLUSTER.topics(ORDERS)).remedies())
-                .contains("topics[orders]: without its own retention.ms, the topic would lose records, so the"
+                .contains("topics[orders]: without its own retention.ms, the topic could lose records, so the"
                         + " Job will keep -1, and fail. Set the value that you want.");
         assertThat(changes(CLUSTER.topics(ORDERS.config("retention.ms", "60000")), CLUSTER.topics(ORDERS))
                         .remedies())
                 .noneMatch(remedy -> remedy.contains("will keep"));
+    }
+
+    @Test
+    void theJobCanFindTheOldOrTheNewDefault() {
+        KafkaCluster month = CLUSTER.brokers(b -> b.config(c -> c.logRetention(Duration.ofDays(30))));
+        KafkaCluster compact = CLUSTER.brokers(b -> b.config(c -> c.set("log.cleanup.policy", "compact")));
+        Topic deleting = ORDERS.cleanupPolicy(CleanupPolicy.DELETE);
+
+        assertThat(changes(CLUSTER.topics(ORDERS.retention(Duration.ofDays(30))), month.topics(ORDERS))
+                        .remedies())
+                .anyMatch(remedy -> remedy.contains("Remove the topic's value in a later update."))
+                .noneMatch(remedy -> remedy.contains("will keep"));
+        assertThat(changes(month.topics(ORDERS.retention(Duration.ofDays(14))), CLUSTER.topics(ORDERS))
+                        .remedies())
+                .anyMatch(remedy -> remedy.contains("will keep"));
+        assertThat(changes(compact.topics(deleting.config("retention.ms", "-1")), compact.topics(deleting))
+                        .remedies())
+                .anyMatch(remedy -> remedy.contains("will keep -1"));
+    }
+
+    @Test
+    void aLimitMovesFromATopicToTheBrokers() {
+        KafkaCluster large = CLUSTER.brokers(b -> b.config(c -> c.set("message.max.bytes", "2000000")));
+
+        assertThat(notes(CLUSTER.topics(ORDERS.config("max.message.bytes", "2000000")), large.topics(ORDERS)))
+                .noneMatch(note -> note.contains("lower value"));
     }
 
     @Test

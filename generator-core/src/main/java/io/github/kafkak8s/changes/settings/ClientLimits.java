@@ -62,11 +62,18 @@ public final class ClientLimits {
 
     /** Compares the settings of a topic that both renderings have. Where the topic has none, the brokers' setting applies. */
     static void ofTopic(
-            RunningCluster after, String path, Part old, Part now, Map<String, String> brokers, Findings findings) {
+            RunningCluster after,
+            String path,
+            Part old,
+            Part now,
+            Map<String, String> brokers,
+            Map<String, String> next,
+            Findings findings) {
         for (Limit limit : ALL) {
             String own = limit.ofTopics();
-            long standard = number(after, brokers, limit.key());
-            if (LossySettings.number(now.texts(), own, standard) < LossySettings.number(old.texts(), own, standard)) {
+            long was = LossySettings.number(old.texts(), own, number(after, brokers, limit.key()));
+            long is = LossySettings.number(now.texts(), own, number(after, next, limit.key()));
+            if (is < was && (old.texts().containsKey(own) || now.texts().containsKey(own))) {
                 findings.note(Effect.ONE_WAY, path + ": " + own + " gets a lower value. " + limit.effect());
             }
         }

@@ -32,12 +32,17 @@ public final class TopicChanges {
         Map<String, String> brokers = before.commonBrokers(after)
                 .map(sets -> sets.getKey().settings())
                 .orElseGet(Collections::emptySortedMap);
-        now.keys().forEach(topic -> topic("topics[" + topic + "]", old.at(topic), now.at(topic), brokers, findings));
-        now.keys().stream()
-                .filter(topic ->
-                        !old.at(topic).isEmpty() && now.at(topic, "deleted").isEmpty())
-                .forEach(topic -> ClientLimits.ofTopic(
-                        after, "topics[" + topic + "]", old.at(topic), now.at(topic), brokers, findings));
+        Map<String, String> next = before.commonBrokers(after)
+                .map(sets -> sets.getValue().settings())
+                .orElseGet(Collections::emptySortedMap);
+        for (String topic : now.keys()) {
+            String path = "topics[" + topic + "]";
+            topic(path, old.at(topic), now.at(topic), findings);
+            if (!old.at(topic).isEmpty() && now.at(topic, "deleted").isEmpty()) {
+                losses(path, old.at(topic).texts(), now.at(topic).texts(), brokers, next, findings);
+                ClientLimits.ofTopic(after, path, old.at(topic), now.at(topic), brokers, next, findings);
+            }
+        }
         FactorChanges.check(before, after, old, now, findings);
         if (hasMoreBrokers(before, after)) {
             now.keys().forEach(topic -> growth("topics[" + topic + "]", old.at(topic), now.at(topic), findings));
@@ -87,7 +92,7 @@ public final class TopicChanges {
         return new Part(files);
     }
 
-    private static void topic(String path, Part old, Part now, Map<String, String> brokers, Findings findings) {
+    private static void topic(String path, Part old, Part now, Findings findings) {
         if (!now.at("deleted").isEmpty()) {
             if (old.at("deleted").isEmpty()) {
                 findings.note(
@@ -120,25 +125,34 @@ public final class TopicChanges {
                                 + "=true.");
             }
         }
-        if (!old.isEmpty()) {
-            losses(path, old.texts(), now.texts(), brokers, findings);
-        }
     }
 
+    /** The Job runs while the pods restart, so it finds the defaults of either the running brokers or the next ones. */
     private static void losses(
             String path,
             Map<String, String> old,
             Map<String, String> now,
             Map<String, String> brokers,
+            Map<String, String> next,
             Findings findings) {
         Map<String, String> applied = new HashMap<>(now);
         for (String key : KEPT) {
-            if (old.containsKey(key) && !now.containsKey(key) && keepsMore(key, old.get(key), brokers)) {
-                applied.put(key, old.get(key));
+            String value = old.get(key);
+            if (value == null || now.containsKey(key)) {
+                continue;
+            }
+            String change = path + ": without its own " + key + ", the topic could lose records";
+            if (keepsMore(key, value, next)) {
+                applied.put(key, value);
                 findings.first(
                         Effect.ONE_WAY,
-                        path + ": without its own " + key + ", the topic would lose records, so the Job will keep "
-                                + old.get(key) + ", and fail. Set the value that you want.");
+                        change + ", so the Job will keep " + value + ", and fail. Set the value that you want.");
+            } else if (keepsMore(key, value, brokers)) {
+                applied.put(key, value);
+                findings.first(
+                        Effect.DYNAMIC,
+                        change
+                                + " until all brokers have their new default. Remove the topic's value in a later update.");
             }
         }
         LossySettings.effects(effective(brokers, old), effective(brokers, applied))
@@ -147,7 +161,12 @@ public final class TopicChanges {
     }
 
     private static boolean keepsMore(String key, String value, Map<String, String> brokers) {
-        return !LossySettings.effects(effective(brokers, Map.of(key, value)), brokers)
+        Map<String, String> defaults = new HashMap<>(brokers);
+        // The Job compares the limits under every cleanup policy.
+        if (key.startsWith("retention.")) {
+            defaults.remove("log.cleanup.policy");
+        }
+        return !LossySettings.effects(effective(defaults, Map.of(key, value)), defaults)
                 .isEmpty();
     }
 
