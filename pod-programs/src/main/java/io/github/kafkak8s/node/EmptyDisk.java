@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ExecutionException;
@@ -41,7 +42,9 @@ final class EmptyDisk {
     /** The brokers whose data a person has given up. */
     private final Set<Integer> lost = new TreeSet<>();
 
-    private final long started = System.nanoTime();
+    /** When a single running voter was first found, by {@link System#nanoTime}. */
+    private OptionalLong askedSince = OptionalLong.empty();
+
     private Optional<String> mismatch = Optional.empty();
     private String printed = "";
 
@@ -120,8 +123,7 @@ final class EmptyDisk {
         if (quorum.filter(this::isSafe).isPresent()) {
             return asBroker(round, recent);
         }
-        boolean asksAgain = mayBeOnlyVoter(round) && System.nanoTime() - started < ASKING.toNanos();
-        if ((asksAgain || !voters.isNeeded(own, round)) && !mustVote(voters.absent(own, round))) {
+        if ((asksAgain(round) || !voters.isNeeded(own, round)) && !mustVote(voters.absent(own, round))) {
             return Optional.empty();
         }
         node.countAttempt();
@@ -146,6 +148,15 @@ final class EmptyDisk {
                 .filter(voter -> voter.replicaId() != own.id() && voter.logEndOffset() >= quorum.highWatermark())
                 .count();
         return quorum.highWatermark() > 0 && complete > quorum.voters().size() / 2;
+    }
+
+    private boolean asksAgain(Peers.Round round) {
+        if (!mayBeOnlyVoter(round)) {
+            return false;
+        }
+        long now = System.nanoTime();
+        askedSince = OptionalLong.of(askedSince.orElse(now));
+        return now - askedSince.getAsLong() < ASKING.toNanos();
     }
 
     /** Whether the running voter may lead a quorum of one, whose cluster has got more brokers, and so more voters in its settings. */
