@@ -139,6 +139,6 @@ public record RunningVersions(Optional<KafkaVersion> kafka, Optional<String> zoo
         Image image = servers.image();
         ZooKeeper.Ensemble ensemble = ((ZooKeeper.Ensemble) servers.group())
                 .image(image.reference(image.parts().tag(tag).toString()));
-        return Layout.withEnsemble(cluster, ensemble);
+        return Layout.withCoordinators(cluster, ensemble);
     }
 }

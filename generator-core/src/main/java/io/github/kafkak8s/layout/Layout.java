@@ -5,6 +5,7 @@ import io.github.kafkak8s.model.BrokerPool;
 import io.github.kafkak8s.model.Coordination;
 import io.github.kafkak8s.model.KRaft;
 import io.github.kafkak8s.model.KafkaCluster;
+import io.github.kafkak8s.model.PodGroup;
 import io.github.kafkak8s.model.ZooKeeper;
 import io.github.kafkak8s.model.listener.Certificates;
 import io.github.kafkak8s.model.listener.Inherited;
@@ -256,10 +257,12 @@ public final class Layout {
         return cluster.coordination() instanceof KRaft.Migration migration ? Optional.of(migration) : Optional.empty();
     }
 
-    /** A description with another ZooKeeper ensemble, also if the ensemble is a part of a migration. */
-    public static KafkaCluster withEnsemble(KafkaCluster cluster, ZooKeeper.Ensemble ensemble) {
+    /** A description with other controllers or another ZooKeeper ensemble, also if that group is a part of a migration. */
+    public static KafkaCluster withCoordinators(KafkaCluster cluster, PodGroup<?> group) {
         return cluster.coordination(
-                cluster.coordination() instanceof KRaft.Migration migration ? migration.with(ensemble) : ensemble);
+                cluster.coordination() instanceof KRaft.Migration migration
+                        ? migration.with(group)
+                        : (Coordination) group);
     }
 
     /** Whether brokers have their metadata from ZooKeeper, generated or not. */

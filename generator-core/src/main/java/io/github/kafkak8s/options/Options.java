@@ -78,8 +78,8 @@ public final class Options {
         KafkaCluster complete = cluster.listeners(cluster.listenersOrDefault().toArray(Listener[]::new));
         return Layout.of(cluster)
                 .zooKeeper()
-                .map(servers ->
-                        Layout.withEnsemble(complete, ((ZooKeeper.Ensemble) servers.group()).image(servers.image())))
+                .map(servers -> Layout.withCoordinators(
+                        complete, ((ZooKeeper.Ensemble) servers.group()).image(servers.image())))
                 .orElse(complete);
     }
 

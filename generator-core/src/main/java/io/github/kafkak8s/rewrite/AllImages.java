@@ -4,7 +4,6 @@ import io.github.kafkak8s.layout.Layout;
 import io.github.kafkak8s.layout.PodSet;
 import io.github.kafkak8s.model.BrokerPool;
 import io.github.kafkak8s.model.Brokers;
-import io.github.kafkak8s.model.Coordination;
 import io.github.kafkak8s.model.KRaft;
 import io.github.kafkak8s.model.KafkaCluster;
 import io.github.kafkak8s.model.Metrics;
@@ -35,18 +34,14 @@ public final class AllImages {
                         .toList());
         for (PodSet podSet : Layout.of(cluster).podSets()) {
             if (podSet.group() instanceof ZooKeeper.Ensemble ensemble) {
-                changed = changed.coordination(with(changed, group(ensemble.image(podSet.image()), change)));
+                changed = Layout.withCoordinators(changed, group(ensemble.image(podSet.image()), change));
             } else if (podSet.group() instanceof KRaft.Dedicated controllers) {
-                changed = changed.coordination(with(changed, group(controllers, change)));
+                changed = Layout.withCoordinators(changed, group(controllers, change));
             }
         }
         return metrics(changed, change)
                 .companions(companion ->
                         companion.image(change.apply(companion.settings().image())));
-    }
-
-    private static <G extends PodGroup<G> & Coordination> Coordination with(KafkaCluster cluster, G group) {
-        return cluster.coordination() instanceof KRaft.Migration migration ? migration.with(group) : group;
     }
 
     private static KafkaCluster metrics(KafkaCluster cluster, UnaryOperator<Image> change) {

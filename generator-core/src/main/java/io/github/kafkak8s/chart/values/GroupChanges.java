@@ -4,8 +4,6 @@ import io.github.kafkak8s.layout.Layout;
 import io.github.kafkak8s.layout.PodSet;
 import io.github.kafkak8s.model.BrokerPool;
 import io.github.kafkak8s.model.Brokers;
-import io.github.kafkak8s.model.Coordination;
-import io.github.kafkak8s.model.KRaft;
 import io.github.kafkak8s.model.KafkaCluster;
 import io.github.kafkak8s.model.PodGroup;
 import io.github.kafkak8s.model.PodSettings;
@@ -50,10 +48,7 @@ public final class GroupChanges {
         if (changed instanceof Brokers brokers) {
             return cluster.brokers(brokers);
         }
-        return cluster.coordination(
-                cluster.coordination() instanceof KRaft.Migration migration
-                        ? migration.with(changed)
-                        : (Coordination) changed);
+        return Layout.withCoordinators(cluster, changed);
     }
 
     /** The cluster with other settings of all pods of some pod sets, those of pools included. */
