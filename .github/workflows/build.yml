@@ -47,7 +47,8 @@ jobs:
           java-version: 17
           cache: maven
       - run: mvn -B -ntp verify -Pscan -am -pl generator-core
-      - run: mvn -B -ntp verify -Pthorough
+      - if: ${{ !cancelled() }}
+        run: mvn -B -ntp verify -Pthorough
 
   # The other end-to-end tests need more images, controllers or time than a hosted runner has.
   end-to-end:
@@ -66,7 +67,7 @@ jobs:
           java-version: 17
           cache: maven
       - run: go run sigs.k8s.io/kind@v0.30.0 create cluster --wait 5m
-      - run: mvn -B -ntp verify -Pe2e -Dit.test='ManifestsIT*,ChartIT*,ChangesIT,MigrationIT,OperationsIT,TopicsIT*'
+      - run: mvn -B -ntp verify -Pe2e -Dit.test='ManifestsIT*,ChartIT*,ChangesIT,MigrationIT,OneVoterIT,OperationsIT,ReadyChartRenameIT,TopicsIT*'
 
   supply-chain:
     runs-on: ubuntu-24.04
