@@ -115,12 +115,15 @@ class NotesWarningsTest {
             config: {message.max.bytes: 2000000}    |
             config: {log.retention.ms: -1}          |
             topics: [{name: a, deleted: true}]      | a Job deletes the topic a and all its records, if it exists.
-            topics: [{name: a, partitions: 6}]      | topic a: retention.ms falls from unlimited to 604800000. This would delete records, so the Job will keep
+            topics: [{name: a, partitions: 6}]      | topic a: retention.ms falls from unlimited to 604800000. This could delete records, so the Job will keep
             topics: [{name: a, partitions: 6, config: {retention.ms: 60000}}] | topic a: retention.ms falls from unlimited to 60000. Kafka then deletes
             config: {log.cleanup.policy: compact}   | kafka-broker: log.cleanup.policy changes to compact. Kafka then deletes all but
             topics: [{name: b, config: {cleanup.policy: compact, retention.ms: 60000}}] | topic b: cleanup.policy changes to compact.
             topics: [{name: b, config: {unclean.leader.election.enable: true}}] | topic b: unclean.leader.election.enable changes to true.
-            topics: [{name: b, config: {remote.log.delete.on.disable: true}}] | topic b: remote.log.delete.on.disable changes to true.
+            topics: [{name: b, config: {remote.log.delete.on.disable: true}}] |
+            topics: [{name: r, config: {remote.log.delete.on.disable: true}}] | topic r: without remote.storage.enable, Kafka deletes
+            topics: [{name: r}]                     | topic r: without remote.storage.enable, the Job will fail.
+            topics: [{name: k, config: {cleanup.policy: compact}}] | topic k: retention.ms falls from unlimited to 604800000. This could delete
             topics: [{name: b, config: {cleanup.policy: delete}}] |
             topics: [{name: b, partitions: 2}]      | topic b: partitions falls from 3 to 2.
             topics: [{name: b, config: {max.message.bytes: 2000}}] | topic b: max.message.bytes falls from 1048588 to 2000.
@@ -129,7 +132,12 @@ class NotesWarningsTest {
     void lowerLimitsAndDeletedTopics(String values, String warning) throws IOException {
         KafkaCluster running = ChartBases.all()
                 .get(READY)
+                .brokers(b -> b.config(c -> c.set("remote.log.storage.system.enable", "true")
+                        .set("remote.log.storage.manager.class.name", "com.example.Remote")
+                        .set("remote.log.storage.manager.class.path", "/opt/remote/*")))
                 .topics(
+                        Topic.named("r").config("remote.storage.enable", "true"),
+                        Topic.named("k").config("cleanup.policy", "compact").config("retention.ms", "-1"),
                         Topic.named("a").partitions(6).config("retention.ms", "-1"),
                         Topic.named("b").partitions(3));
         String notes = notes(
@@ -149,6 +157,8 @@ class NotesWarningsTest {
 
         assertThat(notes(chart, "image: {repository: team/broker, tag: 3.9.1}"))
                 .contains("Warning: the name and tag of the image team/broker do not show its Kafka version");
+        assertThat(notes(chart, "image: {repository: team/kafka, tag: 1.2.0}"))
+                .contains("do not show its Kafka version");
         assertThat(notes(chart, "image: {tag: stable}")).contains("do not show its Kafka version");
         assertThat(notes(chart, "image: {repository: team/kafka, tag: '4.3'}"))
                 .contains("do not show its Kafka version");

@@ -233,7 +233,7 @@ final class FrameContext {
         context.put("agentOption", EnvironmentRules.AGENT.pattern());
         context.put("collectorOption", EnvironmentRules.COLLECTOR.pattern());
         context.put("heapOption", EnvironmentRules.HEAP.pattern());
-        context.put("lowerLimits", FrameLimits.of(cluster.version()));
+        context.put("lossySettings", FrameLosses.of(cluster.version()));
         context.put("anyKafka", ImageRules.KAFKA_3_OR_4);
         context.put(
                 "otherLayout", layout.brokers().scripts().equals(KafkaScripts.APACHE) ? ImageRules.OTHER_LAYOUT : "");

@@ -5,7 +5,7 @@ StatefulSets, the running ConfigMap of the topics, the new StatefulSets.
 {{- define "[= prefix =].losses" -}}
 {{- $root := first . }}
 {{- $limits := list
-[% for limit in lowerLimits %]
+[% for limit in lossySettings %]
   (list "[= limit.key =]" "[= limit.ofTopics =]" "[= limit.standard =]" "[= limit.word =]" "[= limit.effect =]")
 [% endfor %]
 }}
@@ -24,7 +24,7 @@ StatefulSets, the running ConfigMap of the topics, the new StatefulSets.
 {{- $brokers = $brokers | default $both }}
 {{- range $limits }}
 {{- /* Brokers may ignore their own min.insync.replicas. */}}
-{{- if not (has (first .) (list "" "min.insync.replicas")) }}
+{{- if ne (first .) "min.insync.replicas" }}
 {{- include "[= prefix =].loss" (list $name (first .) (get (first $both) (first .)) (get (last $both) (first .)) (index . 3) (last .)) }}
 {{- end }}
 {{- end }}
@@ -40,13 +40,16 @@ Warning: a Job deletes the topic {{ $topic }} and all its records, if it exists.
 {{- $was := include "[= prefix =].properties" (dict "server.properties" (get $files $topic)) | fromJson }}
 {{- $is := include "[= prefix =].properties" (dict "server.properties" $file) | fromJson }}
 {{- include "[= prefix =].loss" (list (print "topic " $topic) "partitions" ($was.partitions | default "0") $is.partitions "" "Kafka cannot remove partitions, so the Job will fail.") }}
+{{- if and (get $was "remote.storage.enable" | lower | eq "true") (get $is "remote.storage.enable" | lower | ne "true") }}
+Warning: topic {{ $topic }}: without remote.storage.enable, {{ get $is "remote.log.delete.on.disable" | lower | eq "true" | ternary "Kafka deletes the records that are only in remote storage" "the Job will fail. To delete the records in remote storage, set remote.log.delete.on.disable" }}.
+{{- end }}
 {{- $expires := get $is "cleanup.policy" | default (get (last $brokers) "log.cleanup.policy") | contains "delete" }}
 {{- range $limits }}
 {{- $key := index . 1 }}
 {{- $isRetention := hasPrefix "retention." $key }}
-{{- if and $key (or (hasKey $was $key) (hasKey $is $key)) (or $expires (not $isRetention)) }}
 {{- $isKept := and (not (hasKey $is $key)) (or $isRetention (eq $key "cleanup.policy")) }}
-{{- $effect := ternary "This would delete records, so the Job will keep the old value, and fail. Set the value that you want." (last .) $isKept }}
+{{- if and (or (hasKey $was $key) (hasKey $is $key)) (or $isKept $expires (not $isRetention)) }}
+{{- $effect := ternary "This could delete records, so the Job will keep the old value, and fail. Set the value that you want." (last .) $isKept }}
 {{- $from := get $was $key | default (get (first $brokers) (first .)) }}
 {{- $to := get $is $key | default (get (last $brokers) (first .)) }}
 {{- include "[= prefix =].loss" (list (print "topic " $topic) $key $from $to (index . 3) $effect) }}

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** The settings of whose lower or lossy values the notes of an upgrade warn. */
-final class FrameLimits {
+final class FrameLosses {
     private static final List<Limit> RETENTION = List.of(
             new Limit("log.retention.ms", "retention.ms", "Kafka then deletes older records."),
             new Limit(
@@ -32,15 +32,9 @@ final class FrameLimits {
             Map.entry(
                     new Limit("log." + POLICY, POLICY, "Kafka then deletes old records, even the newest of a key."),
                     "delete"),
-            Map.entry(new Limit(UNCLEAN, UNCLEAN, "Acknowledged records can then be lost."), "true"),
-            Map.entry(
-                    new Limit(
-                            "",
-                            "remote.log.delete.on.disable",
-                            "Without remote.storage.enable, Kafka then deletes the records in remote storage."),
-                    "true"));
+            Map.entry(new Limit(UNCLEAN, UNCLEAN, "Acknowledged records can then be lost."), "true"));
 
-    private FrameLimits() {}
+    private FrameLosses() {}
 
     /** Each setting with Kafka's default. */
     static List<Map<String, String>> of(KafkaVersion version) {
