@@ -13,7 +13,6 @@
   (list "log.cleanup.policy" "cleanup.policy" "delete" "compact" "Kafka then deletes all but the newest record of each key.")
   (list "log.cleanup.policy" "cleanup.policy" "delete" "delete" "Kafka then deletes old records, even the newest of a key.")
   (list "unclean.leader.election.enable" "unclean.leader.election.enable" "false" "true" "Acknowledged records can then be lost.")
-  (list "" "remote.log.delete.on.disable" "false" "true" "Without remote.storage.enable, Kafka then deletes the records in remote storage.")
 }}
 {{- $brokers := list }}
 {{- range $name, $running := index . 1 }}
@@ -29,7 +28,7 @@
 {{- if eq (len $both) 2 }}
 {{- $brokers = $brokers | default $both }}
 {{- range $limits }}
-{{- if not (has (first .) (list "" "min.insync.replicas")) }}
+{{- if ne (first .) "min.insync.replicas" }}
 {{- include "kafka-k8s.shop.loss" (list $name (first .) (get (first $both) (first .)) (get (last $both) (first .)) (index . 3) (last .)) }}
 {{- end }}
 {{- end }}
@@ -45,13 +44,16 @@ Warning: a Job deletes the topic {{ $topic }} and all its records, if it exists.
 {{- $was := include "kafka-k8s.shop.properties" (dict "server.properties" (get $files $topic)) | mustFromJson }}
 {{- $is := include "kafka-k8s.shop.properties" (dict "server.properties" $file) | mustFromJson }}
 {{- include "kafka-k8s.shop.loss" (list (print "topic " $topic) "partitions" ($was.partitions | default "0") $is.partitions "" "Kafka cannot remove partitions, so the Job will fail.") }}
+{{- if and (get $was "remote.storage.enable" | lower | eq "true") (get $is "remote.storage.enable" | lower | ne "true") }}
+Warning: topic {{ $topic }}: without remote.storage.enable, {{ get $is "remote.log.delete.on.disable" | lower | eq "true" | ternary "Kafka deletes the records that are only in remote storage" "the Job will fail. To delete the records in remote storage, set remote.log.delete.on.disable" }}.
+{{- end }}
 {{- $expires := get $is "cleanup.policy" | default (get (last $brokers) "log.cleanup.policy") | contains "delete" }}
 {{- range $limits }}
 {{- $key := index . 1 }}
 {{- $isRetention := hasPrefix "retention." $key }}
-{{- if and $key (or (hasKey $was $key) (hasKey $is $key)) (or $expires (not $isRetention)) }}
 {{- $isKept := and (not (hasKey $is $key)) (or $isRetention (eq $key "cleanup.policy")) }}
-{{- $effect := ternary "This would delete records, so the Job will keep the old value, and fail. Set the value that you want." (last .) $isKept }}
+{{- if and (or (hasKey $was $key) (hasKey $is $key)) (or $isKept $expires (not $isRetention)) }}
+{{- $effect := ternary "This could delete records, so the Job will keep the old value, and fail. Set the value that you want." (last .) $isKept }}
 {{- $from := get $was $key | default (get (first $brokers) (first .)) }}
 {{- $to := get $is $key | default (get (last $brokers) (first .)) }}
 {{- include "kafka-k8s.shop.loss" (list (print "topic " $topic) $key $from $to (index . 3) $effect) }}
