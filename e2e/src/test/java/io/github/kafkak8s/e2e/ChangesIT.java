@@ -3,9 +3,12 @@ package io.github.kafkak8s.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.StatusCause;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import io.github.kafkak8s.Generator;
 import io.github.kafkak8s.changes.Changes;
@@ -38,6 +41,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** The API server takes and refuses of each change what the catalogue says. Pods need not run, claims must be bound. */
 class ChangesIT {
+    private static final String SELECTED_NODE = "volume.kubernetes.io/selected-node";
     private static final KubernetesClient CLIENT = Kubernetes.get().client();
     /** Of each cluster that runs before some change, the namespaces. */
     private static final Map<KafkaCluster, String> INSTALLED = new HashMap<>();
@@ -141,12 +145,29 @@ class ChangesIT {
 
     /** Claims of the StatefulSet's controller: until then, nothing of them is refused. */
     private static void awaitBound(String namespace, int claims) {
-        Waits.await("bound claims", Duration.ofMinutes(2))
-                .until(() -> CLIENT.persistentVolumeClaims().inNamespace(namespace).list().getItems().stream()
-                                .filter(claim ->
-                                        "Bound".equals(claim.getStatus().getPhase()))
-                                .count()
-                        == claims);
+        Waits.await("bound claims", Duration.ofMinutes(2)).until(() -> {
+            List<PersistentVolumeClaim> all = CLIENT.persistentVolumeClaims()
+                    .inNamespace(namespace)
+                    .list()
+                    .getItems();
+            all.forEach(ChangesIT::selectNode);
+            return all.stream()
+                            .filter(claim -> "Bound".equals(claim.getStatus().getPhase()))
+                            .count()
+                    == claims;
+        });
+    }
+
+    /** Stands in for the scheduler, because the nodes have no room for the pods of all clusters. The provisioner then binds the claim. */
+    private static void selectNode(PersistentVolumeClaim claim) {
+        if (!claim.getMetadata().getAnnotations().containsKey(SELECTED_NODE)) {
+            String node = CLIENT.nodes().list().getItems().get(0).getMetadata().getName();
+            CLIENT.resource(claim)
+                    .patch(
+                            PatchContext.of(PatchType.JSON_MERGE),
+                            Serialization.asJson(
+                                    Map.of("metadata", Map.of("annotations", Map.of(SELECTED_NODE, node)))));
+        }
     }
 
     /** Kind and field, or that another field manager has it. */
