@@ -60,8 +60,13 @@ public final class Services {
     private static List<ServicePort> headlessPorts(PodSet podSet) {
         List<ServicePort> ports = new ArrayList<>(ofServers(podSet, podSet.ports()));
         ports.addAll(ports(Port.of(PodAdditions.ofFeatures(podSet))));
-        ports.addAll(ports(Port.of(podSet.group().pods().additions())));
+        ports.addAll(ofAddedContainers(podSet));
         return withNumbers(podSet, ports);
+    }
+
+    /** The ports of the containers that a description adds, as the headless Service lists them. */
+    public static List<ServicePort> ofAddedContainers(PodSet podSet) {
+        return withNumbers(podSet, ports(Port.of(podSet.group().pods().additions())));
     }
 
     /** Ports of Kafka or ZooKeeper. The proxy of a service mesh need not look for HTTP there. */

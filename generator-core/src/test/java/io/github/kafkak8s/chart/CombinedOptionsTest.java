@@ -12,6 +12,7 @@ import io.github.kafkak8s.model.companion.KafbatUi;
 import io.github.kafkak8s.model.companion.KafkaExporter;
 import io.github.kafkak8s.model.listener.Access;
 import io.github.kafkak8s.model.listener.Certificates;
+import io.github.kafkak8s.model.listener.Inherited;
 import io.github.kafkak8s.model.listener.Listener;
 import io.github.kafkak8s.model.network.NetworkPeer;
 import io.github.kafkak8s.model.provisioning.Application;
@@ -62,6 +63,9 @@ class CombinedOptionsTest {
     static Stream<KafkaCluster> rareCombinations() {
         return Stream.of(
                 KafkaCluster.named("counted-node-ports").chartSwitches(ChartSwitch.EXTERNAL_ACCESS),
+                KafkaCluster.named("taken-over")
+                        .security(s -> s.inherited(Inherited.between("INTERNAL", 9094)))
+                        .chartSwitches(ChartSwitch.POD_EXTRAS),
                 withCertificates("one-host")
                         .listeners(
                                 Listener.scram("client", 9092),

@@ -236,7 +236,7 @@ record PodExtras(PodSet described) {
                 "ports of added containers",
                 Type.TREES,
                 Use.CONTENT,
-                of(pods -> Yaml.tree(Services.ports(Port.of(additions(pods))))));
+                of(pods -> Yaml.tree(Services.ofAddedContainers(pods))));
         rows.add(
                 all + "ingress",
                 "ports of added containers",

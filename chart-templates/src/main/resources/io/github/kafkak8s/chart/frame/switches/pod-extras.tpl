@@ -92,7 +92,7 @@ Added containers can also mount the volumes `config` and `data`, with `readOnly:
 {{- range (last .).sidecars }}
 {{- $sidecars = include "[= prefix =].container" (list (first $) .) | fromJson | append $sidecars }}
 {{- range .ports }}
-{{- $ports = dict "name" .name "port" .containerPort "protocol" "TCP" "targetPort" .name | append $ports }}
+{{- $ports = dict "name" .name "port" .containerPort "protocol" "TCP" "targetPort" [= ".containerPort" if layout.inherited().isPresent() else ".name" =] | append $ports }}
 {{- $open = dict "port" .name "protocol" "TCP" | append $open }}
 {{- end }}
 {{- end }}
