@@ -29,12 +29,11 @@ public final class TopicChanges {
     public static void check(RunningCluster before, RunningCluster after, Findings findings) {
         Part old = files(before, "topics");
         Part now = files(after, "topics");
-        Map<String, String> brokers = before.commonBrokers(after)
-                .map(sets -> sets.getKey().settings())
-                .orElseGet(Collections::emptySortedMap);
-        Map<String, String> next = before.commonBrokers(after)
-                .map(sets -> sets.getValue().settings())
-                .orElseGet(Collections::emptySortedMap);
+        var common = before.commonBrokers(after);
+        Map<String, String> brokers =
+                common.map(sets -> sets.getKey().settings()).orElseGet(Collections::emptySortedMap);
+        Map<String, String> next =
+                common.map(sets -> sets.getValue().settings()).orElseGet(Collections::emptySortedMap);
         for (String topic : now.keys()) {
             String path = "topics[" + topic + "]";
             topic(path, old.at(topic), now.at(topic), findings);

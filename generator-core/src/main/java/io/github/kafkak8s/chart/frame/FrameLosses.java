@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** The settings of whose lower or lossy values the notes of an upgrade warn. */
+/** The settings that can delete records or turn away clients. Helm's notes warn if an upgrade changes them for the worse. */
 final class FrameLosses {
     private static final List<Limit> RETENTION = List.of(
             new Limit("log.retention.ms", "retention.ms", "Kafka then deletes older records."),
@@ -24,34 +24,47 @@ final class FrameLosses {
     private static final String POLICY = "cleanup.policy";
     private static final String UNCLEAN = "unclean.leader.election.enable";
 
-    /** Each with the word that makes its value lossy. */
-    private static final List<Map.Entry<Limit, String>> WORDS = List.of(
-            Map.entry(
+    /** These list their own defaults, because {@link BrokerKeys} has only the defaults that are numbers. */
+    private static final List<Setting> WORDS = List.of(
+            new Setting(
                     new Limit("log." + POLICY, POLICY, "Kafka then deletes all but the newest record of each key."),
+                    "delete",
                     "compact"),
-            Map.entry(
+            new Setting(
                     new Limit("log." + POLICY, POLICY, "Kafka then deletes old records, even the newest of a key."),
+                    "delete",
                     "delete"),
-            Map.entry(new Limit(UNCLEAN, UNCLEAN, "Acknowledged records can then be lost."), "true"));
+            new Setting(new Limit(UNCLEAN, UNCLEAN, "Acknowledged records can then be lost."), "false", "true"));
+
+    /**
+     * A setting that {@code _losses.tpl} compares.
+     *
+     * @param standard Kafka's default
+     * @param word a value that gains this word loses records; empty for a number, whose lower values cause the loss
+     */
+    private record Setting(Limit limit, String standard, String word) {
+        Map<String, String> variables() {
+            return Map.of(
+                    "key",
+                    limit.key(),
+                    "ofTopics",
+                    limit.ofTopics(),
+                    "standard",
+                    standard,
+                    "word",
+                    word,
+                    "effect",
+                    limit.effect());
+        }
+    }
 
     private FrameLosses() {}
 
-    /** Each setting with Kafka's default. */
     static List<Map<String, String>> of(KafkaVersion version) {
-        Stream<Map.Entry<Limit, String>> numbers =
-                Stream.concat(RETENTION.stream(), ClientLimits.ALL.stream()).map(limit -> Map.entry(limit, ""));
-        return Stream.concat(numbers, WORDS.stream())
-                .map(setting -> of(version, setting.getKey(), setting.getValue()))
-                .toList();
-    }
-
-    private static Map<String, String> of(KafkaVersion version, Limit limit, String word) {
-        String key = limit.key();
-        // BrokerKeys has only the defaults that are numbers.
-        String standard = word.isEmpty()
-                ? BrokerKeys.of(version).find(key).orElseThrow().standard()
-                : limit.ofTopics().equals(POLICY) ? "delete" : "false";
-        return Map.of(
-                "key", key, "ofTopics", limit.ofTopics(), "standard", standard, "word", word, "effect", limit.effect());
+        BrokerKeys keys = BrokerKeys.of(version);
+        Stream<Setting> numbers = Stream.concat(RETENTION.stream(), ClientLimits.ALL.stream())
+                .map(limit ->
+                        new Setting(limit, keys.find(limit.key()).orElseThrow().standard(), ""));
+        return Stream.concat(numbers, WORDS.stream()).map(Setting::variables).toList();
     }
 }
