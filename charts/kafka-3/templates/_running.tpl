@@ -117,6 +117,15 @@ A Job raises the replication factor of {{ .name }} from {{ $old }} to {{ $new }}
 {{- end }}
 {{- end }}
 
+{{- define "kafka-k8s.kafka.deletedAccount" -}}
+{{- $name := .Values.serviceAccount.name }}
+{{- $account := lookup "v1" "ServiceAccount" .Release.Namespace $name }}
+{{- $marks := dig "metadata" "annotations" dict $account }}
+{{- if and (eq (get $marks "meta.helm.sh/release-name") .Release.Name) (eq (dig "metadata" "labels" "app.kubernetes.io/component" "" $account) "broker") (ne (get $marks "helm.sh/resource-policy") "keep") }}
+serviceAccount.create: is false, so Helm would delete the ServiceAccount {{ $name }}, which the pods need. First annotate it with helm.sh/resource-policy=keep
+{{- end }}
+{{- end }}
+
 {{- define "kafka-k8s.kafka.finalizing" -}}
 {{- $harms := list }}
 {{- if .Release.IsUpgrade }}

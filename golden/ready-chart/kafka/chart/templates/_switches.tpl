@@ -342,11 +342,7 @@ serviceAccount.name: has {{ len .name }} characters, but Kubernetes allows 253. 
 {{- else if and .annotations (not .create) }}
 serviceAccount.annotations: have no effect, because the chart does not create the ServiceAccount. Remove them, or set serviceAccount.create to true
 {{- else if and .name (not .create) $isUpgrade }}
-{{- $account := lookup "v1" "ServiceAccount" $.Release.Namespace .name }}
-{{- $marks := dig "metadata" "annotations" dict $account }}
-{{- if and (eq (get $marks "meta.helm.sh/release-name") $.Release.Name) (eq (dig "metadata" "labels" "app.kubernetes.io/component" "" $account) "broker") (ne (get $marks "helm.sh/resource-policy") "keep") }}
-serviceAccount.create: is false, so Helm would delete the ServiceAccount {{ .name }}, which the pods need. First annotate it with helm.sh/resource-policy=keep
-{{- end }}
+{{- include "kafka-k8s.kafka.deletedAccount" $ }}
 {{- end }}
 {{- end }}
 {{- if and .Values.jvmOptions (hasKey (.Values.env | default dict) "KAFKA_OPTS") }}

@@ -132,6 +132,18 @@ A Job raises the replication factor of {{ .name }} from {{ $old }} to {{ $new }}
 {{- end }}
 {{- end }}
 {{- end }}
+[% if helm.isValue("serviceAccount.name") %]
+
+{{- /* A problem if an upgrade without serviceAccount.create would delete the pods' ServiceAccount. Argument: the root. */}}
+{{- define "[= prefix =].deletedAccount" -}}
+{{- $name := .Values.serviceAccount.name }}
+{{- $account := lookup "v1" "ServiceAccount" .Release.Namespace $name }}
+{{- $marks := dig "metadata" "annotations" dict $account }}
+{{- if and (eq (get $marks "meta.helm.sh/release-name") .Release.Name) (eq (dig "metadata" "labels" "app.kubernetes.io/component" "" $account) "broker") (ne (get $marks "helm.sh/resource-policy") "keep") }}
+serviceAccount.create: is false, so Helm would delete the ServiceAccount {{ $name }}, which the pods need. First annotate it with helm.sh/resource-policy=keep
+{{- end }}
+{{- end }}
+[% endif %]
 [% if helm.isValue("finalizedVersion") %]
 
 {{- /* What an upgrade must not do to the version that the Job finalizes, as a JSON array of harms. Argument: the root. */}}
