@@ -103,6 +103,18 @@ class SwitchUpgradeTest {
     }
 
     @Test
+    void votersAreForgottenOnlyIfTheReleaseNeededThem() throws IOException {
+        assertThat(problems("replicaCount: 1", "").get(0)).contains("defaults: replicaCount. ");
+        assertThat(problems("replicaCount: 5, voters: 3", "replicaCount: 5").get(0))
+                .contains("defaults: voters. ");
+        assertThat(problems("", "replicaCount: 5")).singleElement().asString().doesNotContain(QUESTION);
+        assertThat(problems("replicaCount: 4", "replicaCount: 5"))
+                .singleElement()
+                .asString()
+                .doesNotContain(QUESTION);
+    }
+
+    @Test
     void racksAndAnotherOwnerOfTheVolumesPass() throws IOException {
         assertThat(problems(
                         "logLevel: WARN",
