@@ -85,6 +85,11 @@ plainUsers.existingSecret: {{ .existingSecret }} is the Secret of an entry in us
 {{- if not (include "[= prefix =].plainUsers" $ | fromJson).env }}
 plainUsers.names: have no effect, because no listener accepts passwords. Use the protocol SASL_SSL or SASL_PLAINTEXT, or remove plainUsers
 {{- end }}
+{{- range (include "[= prefix =].plainUsers" $ | fromJson).env }}
+{{- if hasKey ($.Values.env | default dict) .name }}
+env.{{ .name }}: would replace a password from plainUsers.existingSecret. Remove the variable
+{{- end }}
+{{- end }}
 {{- range $key, $any := include "[= prefix =].config" $ | fromJson }}
 {{- if hasPrefix "config.providers.plainusers." $key }}
 config.{{ $key }}: is set by the chart, for plainUsers. Remove the setting
