@@ -152,6 +152,20 @@ class NotesWarningsTest {
     }
 
     @Test
+    void aShareOfTheDiskAlsoLimitsRemoteStorage() throws IOException {
+        String values = """
+                topics:
+                - {name: both, partitions: 1, diskShare: 10, config: {remote.storage.enable: true}}
+                - {name: local, partitions: 1, diskShare: 10}
+                - {name: remote, config: {remote.storage.enable: true}}
+                """;
+
+        assertThat(notes(ChartFolder.files(READY), values))
+                .contains("Warning: topics[both].diskShare also deletes records in remote storage.")
+                .containsOnlyOnce("Warning");
+    }
+
+    @Test
     void anImageOfAnotherNameHidesItsVersion() throws IOException {
         Map<String, String> chart = ChartFolder.files(READY);
 
