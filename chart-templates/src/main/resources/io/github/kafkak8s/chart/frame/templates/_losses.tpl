@@ -1,6 +1,6 @@
 {{- /*
 Settings and topics with which an upgrade deletes records or turns away clients, each in a line. Arguments: the root, the running
-StatefulSets, the running ConfigMap of the topics, the new StatefulSets.
+StatefulSets, the new StatefulSets.
 */}}
 {{- define "[= prefix =].losses" -}}
 {{- $root := first . }}
@@ -31,7 +31,7 @@ StatefulSets, the running ConfigMap of the topics, the new StatefulSets.
 {{- end }}
 {{- end }}
 {{- if and $brokers $root.Values.topics }}
-{{- $files := (index . 2).data | default dict }}
+{{- $files := $root.runningTopics | default dict }}
 {{- range $topic, $file := include "[= prefix =].topics" $root | fromJson }}
 {{- if eq $file (get $files $topic) }}
 {{- else if hasPrefix "deleted=" $file }}

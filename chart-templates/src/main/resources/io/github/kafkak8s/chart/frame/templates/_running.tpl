@@ -107,12 +107,9 @@ kubectl patch pvc -n {{ $namespace }} {{ join " " . }} -p '{{ dict "spec" (dict 
 {{- end }}
 
 [% endif %]
-{{- /* What an upgrade does to the replication factors of existing topics, each topic in a line. Argument: the root. */}}
+{{- /* What an upgrade does to the replication factors of existing topics, each topic in a line. Argument: the root, after "upgrade". */}}
 {{- define "[= prefix =].factorChanges" -}}
-{{- if and .Release.IsUpgrade .Values.topics }}
-{{- $name := include "[= prefix =].fullname" . | printf "%s-topics" }}
-{{- $running := lookup "v1" "ConfigMap" .Release.Namespace $name }}
-{{- $files := dig "data" dict $running }}
+{{- if $files := .runningTopics }}
 {{- $brokers := [= brokerSets[0].name =] | printf "%s-config" }}
 {{- $config := lookup "v1" "ConfigMap" .Release.Namespace $brokers }}
 {{- $standard := get (dig "data" dict $config | include "[= prefix =].properties" | fromJson) "default.replication.factor" | default "1" | include "[= prefix =].whole" }}

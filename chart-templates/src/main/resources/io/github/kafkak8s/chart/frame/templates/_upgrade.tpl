@@ -102,12 +102,12 @@ Argument: the root.
 {{- /* For NOTES.txt. */}}
 {{- $_ := include "[= prefix =].restarts" (dict "before" $before "after" $after) | set . "restarts" }}
 {{- $_ := include "[= prefix =].loginNotes" (list $before $after) | set . "loginNotes" }}
-{{- $topics := dict }}
 {{- if and $before .Values.topics }}
 {{- $name := include "[= prefix =].fullname" . | printf "%s-topics" }}
-{{- $topics = lookup "v1" "ConfigMap" .Release.Namespace $name }}
+{{- $topics := lookup "v1" "ConfigMap" .Release.Namespace $name }}
+{{- $_ := set . "runningTopics" $topics.data }}
 {{- end }}
-{{- $_ := include "[= prefix =].losses" (list . $before $topics $after) | set . "losses" }}
+{{- $_ := include "[= prefix =].losses" (list . $before $after) | set . "losses" }}
 [% if layout.isWithKRaft() and (generatesCertificates or helm.isSwitch("tls.enabled")) %]
 {{- $_ := include "[= prefix =].newHosts" . | set . "newHosts" }}
 [% endif %]
