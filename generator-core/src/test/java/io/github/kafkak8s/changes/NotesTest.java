@@ -11,6 +11,7 @@ import io.github.kafkak8s.model.Brokers;
 import io.github.kafkak8s.model.KafkaCluster;
 import io.github.kafkak8s.model.KafkaVersion;
 import io.github.kafkak8s.model.LogLevel;
+import io.github.kafkak8s.model.companion.KafbatUi;
 import io.github.kafkak8s.model.listener.Access;
 import io.github.kafkak8s.model.listener.Certificates;
 import io.github.kafkak8s.model.listener.Listener;
@@ -60,6 +61,14 @@ class NotesTest {
         assertThat(notes(DEDICATED, DEDICATED.networking(n -> n.networkPolicies(false))))
                 .anyMatch(note -> note.endsWith("kubectl delete networkpolicy -n kafka shop-broker"));
         assertThat(notes(pools, DEDICATED)).noneMatch(note -> note.contains("Delete it yourself."));
+    }
+
+    @Test
+    void thePolicyOfACompanionThatStays() {
+        KafkaCluster before = DEDICATED.companions(KafbatUi.login("people"));
+
+        assertThat(notes(before, before.networking(n -> n.networkPolicies(false))))
+                .anyMatch(note -> note.endsWith("kubectl delete networkpolicy -n kafka shop-kafbat-ui"));
     }
 
     /** The pods of a removed set are gone when the command is due, and its claims hold the old node ids. */

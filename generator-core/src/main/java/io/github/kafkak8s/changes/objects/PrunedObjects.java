@@ -89,19 +89,22 @@ public final class PrunedObjects {
 
     /** What still holds for pods that stay: a port that is closed, or a budget beside the user's own, with which no node can be drained. */
     private static void limits(RunningCluster before, RunningCluster after, Findings findings) {
-        Set<String> components = before.common(after).keySet().stream()
-                .map(set -> set.label("component"))
+        Set<String> components = Stream.concat(
+                        before.common(after).keySet().stream().map(set -> set.label("component")),
+                        after.objects().ofKind("Deployment").map(PrunedObjects::component))
                 .collect(Collectors.toSet());
         for (String kind : LIMITS) {
             end(
                     kind,
-                    object -> object.name().endsWith(Names.OF_EGRESS)
-                            || components.contains(object.at("metadata", "labels", Labels.COMPONENT)
-                                    .text()),
+                    object -> object.name().endsWith(Names.OF_EGRESS) || components.contains(component(object)),
                     before,
                     after,
                     findings);
         }
+    }
+
+    private static String component(Part object) {
+        return object.at("metadata", "labels", Labels.COMPONENT).text();
     }
 
     private static void end(
