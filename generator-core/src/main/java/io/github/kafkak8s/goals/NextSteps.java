@@ -38,7 +38,7 @@ final class NextSteps {
         if (!changes.refusals().isEmpty()) {
             return "only to a new cluster: see the harmful changes above.";
         }
-        if (changes.others().stream().anyMatch(finding -> finding.isRemedy() && !finding.isRare())) {
+        if (changes.others().stream().anyMatch(finding -> finding.isRemedy() && !finding.rerunsJob())) {
             return "not yet: this change needs the steps in the warnings above.";
         }
         boolean needsNamespace = definition.running().isEmpty()

@@ -39,14 +39,14 @@ public record Finding(Effect effect, Time time, String text, List<String> comman
         return time == Time.FIRST || time == Time.APPLYING;
     }
 
-    /** Whether it is a step that is rarely needed, and harmless otherwise. */
-    public boolean isRare() {
+    /** Whether this step deletes an old Job so that the Job runs again. The step is rarely needed, and harmless otherwise. */
+    public boolean rerunsJob() {
         return time == Time.FIRST && object.startsWith("Job/");
     }
 
     /** Whether a log must make it stand out. */
     public boolean isWarning() {
-        return effect == Effect.ONE_WAY || (isRemedy() && !isRare());
+        return effect == Effect.ONE_WAY || (isRemedy() && !rerunsJob());
     }
 
     /** For a log: each command on a line of its own. */
