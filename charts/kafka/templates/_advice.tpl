@@ -7,6 +7,9 @@
 {{- range splitList "." $path }}{{ $value = get ($value | default dict) . }}{{ end }}
 {{- if eq (toJson $value) (toJson $default) }}{{ $_ := set $defaults $path $default }}{{ end }}
 {{- end }}
+{{- $quorum := include "kafka-k8s.kafka.quorum" (first .).before | mustFromJson }}
+{{- $pods := dig $quorum.set "set" "spec" "replicas" 0 (first .).before | int }}
+{{- if eq (len $quorum.members) (int $defaults.voters | default (ternary 3 $pods (eq $pods 4))) }}{{ $_ := unset $defaults "voters" }}{{ end }}
 {{- $resets := list }}
 {{- $anyway := ". If you changed them on purpose, see the other problems" }}
 {{- range $name, $running := (first .).before }}

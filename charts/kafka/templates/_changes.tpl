@@ -275,6 +275,10 @@
 {{- $instead = printf ". Keep %scontroller.replicaCount at %d. To change it, install a second release and copy the topics" $values (len $from) }}
 {{- if eq $old.kind "combined mode" }}
 {{- $instead = include "kafka-k8s.kafka.setValue" (list (index . 1) "voters" (len $from | toString)) | print ". To keep the controllers, and run the other pods as plain brokers, " }}
+{{- $pods := int (index . 2).set.spec.replicas }}
+{{- if gt (int (index . 3).set.spec.replicas) $pods }}
+{{- $instead = printf "%s. If you want no new brokers, keep %sreplicaCount at %d" $instead $values $pods }}
+{{- end }}
 {{- if lt (int (index . 3).set.spec.replicas) (len $from) }}
 {{- $instead = printf ". Keep %sreplicaCount at %d or more, because you cannot remove brokers that are also controllers" $values (len $from) }}
 {{- end }}

@@ -77,12 +77,12 @@
 {{- end }}
 {{- $_ := include "kafka-k8s.payments.restarts" (dict "before" $before "after" $after) | set . "restarts" }}
 {{- $_ := include "kafka-k8s.payments.loginNotes" (list $before $after) | set . "loginNotes" }}
-{{- $topics := dict }}
 {{- if and $before .Values.topics }}
 {{- $name := include "kafka-k8s.payments.fullname" . | printf "%s-topics" }}
-{{- $topics = lookup "v1" "ConfigMap" .Release.Namespace $name }}
+{{- $topics := lookup "v1" "ConfigMap" .Release.Namespace $name }}
+{{- $_ := set . "runningTopics" $topics.data }}
 {{- end }}
-{{- $_ := include "kafka-k8s.payments.losses" (list . $before $topics $after) | set . "losses" }}
+{{- $_ := include "kafka-k8s.payments.losses" (list . $before $after) | set . "losses" }}
 {{- $_ := include "kafka-k8s.payments.claimPatches" (list . $after) | set . "claimPatches" }}
 {{- with printf "%s-broker" (include "kafka-k8s.payments.fullname" .) | get $before }}
 {{- $_ := lt (int .set.spec.replicas) (int $.Values.replicaCount) | set $ "addsBrokers" }}

@@ -75,6 +75,11 @@ plainUsers.existingSecret: {{ .existingSecret }} is the Secret of an entry in us
 {{- if not (include "kafka-k8s.kafka.plainUsers" $ | mustFromJson).env }}
 plainUsers.names: have no effect, because no listener accepts passwords. Use the protocol SASL_SSL or SASL_PLAINTEXT, or remove plainUsers
 {{- end }}
+{{- range (include "kafka-k8s.kafka.plainUsers" $ | mustFromJson).env }}
+{{- if hasKey ($.Values.env | default dict) .name }}
+env.{{ .name }}: would replace a password from plainUsers.existingSecret. Remove the variable
+{{- end }}
+{{- end }}
 {{- range $key, $any := include "kafka-k8s.kafka.config" $ | mustFromJson }}
 {{- if hasPrefix "config.providers.plainusers." $key }}
 config.{{ $key }}: is set by the chart, for plainUsers. Remove the setting

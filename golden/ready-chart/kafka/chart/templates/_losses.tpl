@@ -35,7 +35,7 @@
 {{- end }}
 {{- end }}
 {{- if and $brokers $root.Values.topics }}
-{{- $files := (index . 2).data | default dict }}
+{{- $files := $root.runningTopics | default dict }}
 {{- range $topic, $file := include "kafka-k8s.kafka.topics" $root | mustFromJson }}
 {{- if eq $file (get $files $topic) }}
 {{- else if hasPrefix "deleted=" $file }}

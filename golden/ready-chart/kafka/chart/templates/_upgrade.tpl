@@ -111,12 +111,12 @@
 {{- $_ := set . "scaledDown" $scaledDown }}
 {{- $_ := include "kafka-k8s.kafka.restarts" (dict "before" $before "after" $after) | set . "restarts" }}
 {{- $_ := include "kafka-k8s.kafka.loginNotes" (list $before $after) | set . "loginNotes" }}
-{{- $topics := dict }}
 {{- if and $before .Values.topics }}
 {{- $name := include "kafka-k8s.kafka.fullname" . | printf "%s-topics" }}
-{{- $topics = lookup "v1" "ConfigMap" .Release.Namespace $name }}
+{{- $topics := lookup "v1" "ConfigMap" .Release.Namespace $name }}
+{{- $_ := set . "runningTopics" $topics.data }}
 {{- end }}
-{{- $_ := include "kafka-k8s.kafka.losses" (list . $before $topics $after) | set . "losses" }}
+{{- $_ := include "kafka-k8s.kafka.losses" (list . $before $after) | set . "losses" }}
 {{- $_ := include "kafka-k8s.kafka.newHosts" . | set . "newHosts" }}
 {{- $_ := include "kafka-k8s.kafka.claimPatches" (list . $after) | set . "claimPatches" }}
 {{- $users := include "kafka-k8s.kafka.users" . | mustFromJson }}

@@ -69,10 +69,7 @@ kubectl patch pvc -n {{ $namespace }} {{ join " " . }} -p '{{ dict "spec" (dict 
 {{- end }}
 
 {{- define "kafka-k8s.shop.factorChanges" -}}
-{{- if and .Release.IsUpgrade .Values.topics }}
-{{- $name := include "kafka-k8s.shop.fullname" . | printf "%s-topics" }}
-{{- $running := lookup "v1" "ConfigMap" .Release.Namespace $name }}
-{{- $files := dig "data" dict $running }}
+{{- if $files := .runningTopics }}
 {{- $brokers := printf "%s-broker" (include "kafka-k8s.shop.fullname" .) | printf "%s-config" }}
 {{- $config := lookup "v1" "ConfigMap" .Release.Namespace $brokers }}
 {{- $standard := get (dig "data" dict $config | include "kafka-k8s.shop.properties" | mustFromJson) "default.replication.factor" | default "1" | include "kafka-k8s.shop.whole" }}

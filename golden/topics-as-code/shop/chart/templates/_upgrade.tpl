@@ -77,12 +77,12 @@
 {{- end }}
 {{- $_ := include "kafka-k8s.shop.restarts" (dict "before" $before "after" $after) | set . "restarts" }}
 {{- $_ := include "kafka-k8s.shop.loginNotes" (list $before $after) | set . "loginNotes" }}
-{{- $topics := dict }}
 {{- if and $before .Values.topics }}
 {{- $name := include "kafka-k8s.shop.fullname" . | printf "%s-topics" }}
-{{- $topics = lookup "v1" "ConfigMap" .Release.Namespace $name }}
+{{- $topics := lookup "v1" "ConfigMap" .Release.Namespace $name }}
+{{- $_ := set . "runningTopics" $topics.data }}
 {{- end }}
-{{- $_ := include "kafka-k8s.shop.losses" (list . $before $topics $after) | set . "losses" }}
+{{- $_ := include "kafka-k8s.shop.losses" (list . $before $after) | set . "losses" }}
 {{- $_ := include "kafka-k8s.shop.claimPatches" (list . $after) | set . "claimPatches" }}
 {{- $network := include "kafka-k8s.shop.networkChanges" (list . $before $after) | mustFromJson }}
 {{- $moved := list }}
