@@ -12,7 +12,6 @@ import io.github.kafkak8s.e2e.pod.OpenPort;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
@@ -58,7 +57,7 @@ class EgressIT {
                 "networkPolicy", Map.of("egress", egress)));
     }
 
-    /** The rule that docs/security.md derives from the EndpointSlice. */
+    /** The rule that docs/reference/chart-values.md derives from the EndpointSlice. */
     private static Map<String, Object> apiServer() {
         EndpointSlice slice = kubernetes()
                 .discovery()
@@ -190,21 +189,9 @@ class EgressIT {
                 + "; do if timeout 5 bash -c \": </dev/tcp/$address\" 2>/dev/null; then echo \"$address\"; fi; done";
     }
 
-    /** The consumer continues at the offsets of its group. */
     private Tally writeAndRead(int first) {
-        client.run("seq " + first + " " + (first + COUNT - 1) + " | " + console("producer"));
-        String read = client.run(console("consumer") + " --from-beginning --timeout-ms 120000 --max-messages " + COUNT);
-        return Tally.of(
-                IntStream.range(first, first + COUNT)
-                        .mapToObj(Integer::toString)
-                        .toList(),
-                read.lines().toList());
-    }
-
-    private String console(String role) {
-        return client.command(
-                "kafka-console-" + role + ".sh",
-                "--command-config " + KafkaClient.SECRETS + "/" + CREDENTIALS + "/client.properties --topic orders");
+        return client.as(client.cluster().bootstrap(), KafkaClient.SECRETS + "/" + CREDENTIALS + "/client.properties")
+                .writeAndRead("orders", first, COUNT);
     }
 
     private static List<Job> jobs() {

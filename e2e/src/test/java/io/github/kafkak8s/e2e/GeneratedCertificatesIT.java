@@ -9,7 +9,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
@@ -148,19 +147,8 @@ class GeneratedCertificatesIT {
                 .get();
     }
 
-    /** The consumer continues at the offsets of its group. */
     private Tally writeAndRead(int first) {
-        client.run("seq " + first + " " + (first + COUNT - 1) + " | " + console("producer"));
-        String read = client.run(console("consumer") + " --from-beginning --timeout-ms 120000 --max-messages " + COUNT);
-        return Tally.of(
-                IntStream.range(first, first + COUNT)
-                        .mapToObj(Integer::toString)
-                        .toList(),
-                read.lines().toList());
-    }
-
-    private String console(String role) {
-        return "/opt/kafka/bin/kafka-console-" + role + ".sh --bootstrap-server " + cluster.bootstrap()
-                + " --command-config " + KafkaClient.WORK + "/client.properties --topic orders";
+        return client.as(client.cluster().bootstrap(), KafkaClient.WORK + "/client.properties")
+                .writeAndRead("orders", first, COUNT);
     }
 }

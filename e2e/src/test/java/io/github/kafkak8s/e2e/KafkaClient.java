@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 
 /** A pod with Kafka's tools, which outlives the brokers. The NetworkPolicies take it for one of the cluster's own. */
 final class KafkaClient {
@@ -100,6 +101,20 @@ final class KafkaClient {
     /** The file with the settings of its login. */
     Optional<String> login() {
         return login;
+    }
+
+    /** Writes numbered records with the console tools, and reads as many. The consumer continues at the offsets of its group. */
+    Tally writeAndRead(String topic, int first, int count) {
+        run("seq " + first + " " + (first + count - 1) + " | "
+                + command("kafka-console-producer.sh", "--topic " + topic));
+        String read = tool(
+                "kafka-console-consumer.sh",
+                "--topic " + topic + " --from-beginning --timeout-ms 120000 --max-messages " + count);
+        return Tally.of(
+                IntStream.range(first, first + count)
+                        .mapToObj(Integer::toString)
+                        .toList(),
+                read.lines().toList());
     }
 
     /** Output of a script. */

@@ -2,6 +2,8 @@ package io.github.kafkak8s.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.core.type.TypeReference;
+import io.fabric8.kubernetes.client.utils.Serialization;
 import io.github.kafkak8s.model.pod.Image;
 import io.github.kafkak8s.model.pod.ImageReference;
 import java.io.IOException;
@@ -33,6 +35,10 @@ final class ReadyChart {
         values.put("env", Map.of("JAVA_TOOL_OPTIONS", "-XX:TieredStopAtLevel=1"));
         values.put("config", Map.of("offsets.topic.num.partitions", 5));
         return values;
+    }
+
+    static Map<String, Object> values(String yaml) {
+        return values(Serialization.unmarshal(yaml, new TypeReference<Map<String, Object>>() {}));
     }
 
     /** The value {@code metrics.image}: the chart's default, unless the test cluster cannot pull that image. */

@@ -2,9 +2,7 @@ package io.github.kafkak8s.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.core.type.TypeReference;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
-import io.fabric8.kubernetes.client.utils.Serialization;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -77,10 +75,6 @@ class ReadyChartLoginsIT {
     private TlsClient tls;
     private Topic topic;
 
-    private static Map<String, Object> values(String yaml) {
-        return ReadyChart.values(Serialization.unmarshal(yaml, new TypeReference<Map<String, Object>>() {}));
-    }
-
     @BeforeAll
     void prepare() {
         Kubernetes.get().createNamespace(NAMESPACE);
@@ -102,7 +96,7 @@ class ReadyChartLoginsIT {
         names.add(NODE);
         Map<String, String> certificate = authority.issue("CN=kafka", names);
         Kubernetes.get().createSecret(NAMESPACE, "certificates", certificate);
-        helm.install(values(VALUES.formatted("SASL_SSL")));
+        helm.install(ReadyChart.values(VALUES.formatted("SASL_SSL")));
         cluster.awaitReady();
         assertThat(job.log()).contains("2 applications are as described");
 
@@ -123,7 +117,7 @@ class ReadyChartLoginsIT {
     @Order(2)
     @DisplayName("a user outside logs in with a password, which the Job checks inside")
     void passwordOutside(Records records) {
-        helm.upgrade(values(VALUES.formatted("SASL_SSL")));
+        helm.upgrade(ReadyChart.values(VALUES.formatted("SASL_SSL")));
         assertThat(job.log()).contains("2 applications are as described").doesNotContain("password set");
 
         String password = new String(
@@ -159,7 +153,7 @@ class ReadyChartLoginsIT {
                 .create();
         try (Load load = Load.start(admin, topic, 1)) {
             long started = System.nanoTime();
-            helm.upgrade(values(
+            helm.upgrade(ReadyChart.values(
                     VALUES.formatted("SSL") + AGENT.formatted(cluster.kafka().getImage())));
             cluster.awaitReady();
             records.took(started);

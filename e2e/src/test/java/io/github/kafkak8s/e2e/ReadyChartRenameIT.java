@@ -2,8 +2,6 @@ package io.github.kafkak8s.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.core.type.TypeReference;
-import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
@@ -40,11 +38,11 @@ class ReadyChartRenameIT {
     void rename(Records records) {
         Kubernetes.get().createNamespace(NAMESPACE);
         Kubernetes.get().createSecret(NAMESPACE, "plain", Map.of("old", "a$b"));
-        helm.install(values(VALUES));
+        helm.install(ReadyChart.values(VALUES));
         cluster.awaitReady();
         assertThat(job.log()).contains("2 applications are as described");
 
-        helm.upgrade(values(VALUES + RENAMED));
+        helm.upgrade(ReadyChart.values(VALUES + RENAMED));
         assertThat(job.log()).contains("2 applications are as described");
         cluster.awaitReady();
 
@@ -56,9 +54,5 @@ class ReadyChartRenameIT {
         Topic topic = Topic.create(client, "ledger");
         topic.produce("first", 1000);
         records.check(topic);
-    }
-
-    private static Map<String, Object> values(String yaml) {
-        return ReadyChart.values(Serialization.unmarshal(yaml, new TypeReference<Map<String, Object>>() {}));
     }
 }
