@@ -1,25 +1,38 @@
 package io.github.kafkak8s.e2e;
 
+import io.github.kafkak8s.output.ScratchFolder;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /** What people type: needs {@code bash}, {@code kubectl} and {@code helm} on the PATH. */
 record Shell(Path folder) {
-    private static final int MINUTES = 15;
+    private static final int MINUTES = 20;
+    private static final String OUTPUT = "output";
 
     /** Output of a script, which fails with its first command that does. */
     String run(String script) {
-        try {
+        // Reading a pipe would wait for the script's end, whatever the time limit.
+        try (ScratchFolder scratch = ScratchFolder.of(Map.of(OUTPUT, ""))) {
+            Path file = scratch.path().resolve(OUTPUT);
             Process process = new ProcessBuilder("bash", "-euo", "pipefail", "-c", script)
                     .directory(folder.toFile())
                     .redirectErrorStream(true)
+                    .redirectOutput(file.toFile())
                     .start();
             process.getOutputStream().close();
-            String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            if (!process.waitFor(MINUTES, TimeUnit.MINUTES) || process.exitValue() != 0) {
+            boolean ended = process.waitFor(MINUTES, TimeUnit.MINUTES);
+            String output = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
+            if (!ended) {
+                process.descendants().forEach(ProcessHandle::destroy);
+                process.destroy();
+                throw new AssertionError("stopped after " + MINUTES + " minutes: " + script + "\n" + output);
+            }
+            if (process.exitValue() != 0) {
                 throw new AssertionError(script + "\n" + output);
             }
             return output;
