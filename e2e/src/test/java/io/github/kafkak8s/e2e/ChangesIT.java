@@ -36,10 +36,12 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The API server takes and refuses of each change what the catalogue says. Pods need not run, claims must be bound. */
+@Isolated("These clusters leave no room on the nodes for the pods of other tests.")
 class ChangesIT {
     private static final String SELECTED_NODE = "volume.kubernetes.io/selected-node";
     private static final KubernetesClient CLIENT = Kubernetes.get().client();

@@ -124,7 +124,7 @@ class SamplesIT {
     @Test
     @DisplayName("external")
     void external(Records records) throws IOException {
-        records.check(start(withNodePorts(new ExternalKafka().define(), 30700)).exchange(USER));
+        records.check(start(withNodePorts(new ExternalKafka().define(), 30900)).exchange(USER));
     }
 
     @Test
