@@ -59,8 +59,11 @@ class EncryptedZooKeeperIT {
                                 + " --add --allow-principal User:bob --consumer --topic orders --group orders"))
                 .contains("principal=User:bob");
         String server = "zk-tls-zookeeper-0.zk-tls-zookeeper-headless." + pods.namespace();
-        assertThat(client.run("for port in 2181 2281; do timeout 5 bash -c \": </dev/tcp/" + server
-                        + "/$port\" 2>/dev/null && echo $port; done; true"))
+        // The NetworkPolicy would hide an open port from other pods.
+        assertThat(pods.run(
+                        "zk-tls-zookeeper-0",
+                        "for port in 2181 2281; do timeout 5 bash -c \": </dev/tcp/" + server
+                                + "/$port\" 2>/dev/null && echo $port; done; true"))
                 .isEqualTo("2281\n");
     }
 }

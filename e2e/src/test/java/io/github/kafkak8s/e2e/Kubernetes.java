@@ -216,13 +216,26 @@ final class Kubernetes {
         for (Node node : client().nodes().list().getItems()) {
             String zone = "zone-" + number++;
             if (!node.getMetadata().getLabels().containsKey(ZONE)) {
-                client().resource(node)
-                        .edit(before -> new NodeBuilder(before)
-                                .editMetadata()
-                                .addToLabels(ZONE, zone)
-                                .endMetadata()
-                                .build());
+                label(node, ZONE, zone);
             }
         }
+    }
+
+    /** Sets a label to {@code true} on the first node without taints. */
+    void labelOneNode(String key) {
+        Node first = client().nodes().list().getItems().stream()
+                .filter(node -> node.getSpec().getTaints().isEmpty())
+                .findFirst()
+                .orElseThrow();
+        label(first, key, "true");
+    }
+
+    private void label(Node node, String key, String value) {
+        client().resource(node)
+                .edit(before -> new NodeBuilder(before)
+                        .editMetadata()
+                        .addToLabels(key, value)
+                        .endMetadata()
+                        .build());
     }
 }

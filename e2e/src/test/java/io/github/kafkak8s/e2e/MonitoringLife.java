@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.client.utils.Serialization;
 import io.github.kafkak8s.Generator;
+import io.github.kafkak8s.e2e.clusters.JmxExporterImage;
 import io.github.kafkak8s.model.Brokers;
 import io.github.kafkak8s.model.Coordination;
 import io.github.kafkak8s.model.KafkaCluster;
@@ -14,6 +15,7 @@ import io.github.kafkak8s.model.companion.KafbatUi;
 import io.github.kafkak8s.model.companion.KafkaExporter;
 import io.github.kafkak8s.model.companion.Monitoring.Detail;
 import io.github.kafkak8s.model.listener.Certificates;
+import io.github.kafkak8s.model.network.NetworkPeer;
 import io.github.kafkak8s.model.provisioning.Topic;
 import java.io.IOException;
 import java.time.Duration;
@@ -40,6 +42,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 abstract class MonitoringLife {
     private static final Pattern METRIC = Pattern.compile("[a-z0-9_]+(?=\\{)");
+    private static final Pattern COOKIE = Pattern.compile("(?im)^set-cookie: *([^;\r]*)");
     private static final String LOGIN = "people";
     private static final String MISSING = "KafkaBrokersMissing";
 
@@ -61,9 +64,9 @@ abstract class MonitoringLife {
                         s.certificates(Certificates.secret(TlsCluster.SECRET).subject("CN=" + name)))
                 .topics(Topic.named("watched").partitions(3))
                 .provisioning(p -> p.testClients("watched"))
-                .metrics(Metrics.javaAgent())
+                .metrics(Metrics.javaAgent(JmxExporterImage.image()))
                 .monitoring(m -> m.annotations().alerts().dashboard().detail(Detail.PARTITION))
-                .companions(KafkaExporter.standard(), KafbatUi.login(LOGIN));
+                .companions(KafkaExporter.standard(), KafbatUi.login(LOGIN).peers(NetworkPeer.ownNamespace()));
         cluster = new KafkaPods(description.namespace().name(), name);
         running = new TlsCluster(cluster);
     }
@@ -139,16 +142,24 @@ abstract class MonitoringLife {
 
     /** What the page answers to somebody with this password. */
     private String topics(KafkaClient client, String password) {
-        String page = cluster.cluster() + "-kafbat-ui";
         String login = "username=me&password=" + password;
-        // BusyBox' wget shows no cookies.
-        String cookie = client.run(
-                "/bin/bash -c 'exec 3<>/dev/tcp/" + page + "/8080; printf \"POST /login HTTP/1.0\\r\\nHost: " + page
-                        + "\\r\\nContent-Type: application/x-www-form-urlencoded\\r\\nContent-Length: " + login.length()
-                        + "\\r\\n\\r\\n"
-                        + login + "\" >&3; cat <&3' | sed -n 's/^[Ss]et-[Cc]ookie: *\\([^;]*\\).*/\\1/p'");
-        return client.run("wget -qO- --header 'Cookie: " + cookie.strip() + "' 'http://" + page + ":8080/api/clusters/"
-                + cluster.cluster() + "/topics?perPage=25'");
+        String answer = request(
+                client,
+                "POST /login",
+                "Content-Type: application/x-www-form-urlencoded\r\nContent-Length: " + login.length(),
+                login);
+        String cookies =
+                COOKIE.matcher(answer).results().map(found -> found.group(1)).collect(Collectors.joining("; "));
+        return request(
+                client, "GET /api/clusters/" + cluster.cluster() + "/topics?perPage=25", "Cookie: " + cookies, "");
+    }
+
+    /** The web UI's answer with its headers, which BusyBox' wget would not show. */
+    private String request(KafkaClient client, String line, String headers, String body) {
+        String host = cluster.cluster() + "-kafbat-ui";
+        String request = String.join("\r\n", line + " HTTP/1.0", "Host: " + host, headers, "", body);
+        return client.run(
+                "/bin/bash -c 'exec 3<>/dev/tcp/" + host + "/8080; printf %s \"$1\" >&3; cat <&3' - '" + request + "'");
     }
 
     @Test

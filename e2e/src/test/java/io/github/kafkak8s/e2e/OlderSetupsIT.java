@@ -3,6 +3,7 @@ package io.github.kafkak8s.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Container;
+import io.github.kafkak8s.e2e.clusters.SmallMinikube;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
@@ -50,6 +51,7 @@ class OlderSetupsIT {
 
         @Override
         void prepareNodes() {
+            Kubernetes.get().labelOneNode(SmallMinikube.NODE_LABEL);
             NodeDirectories.make("/var/tmp/kafka-k8s-e2e", "kafka-0", "kafka-1");
         }
     }

@@ -73,10 +73,14 @@ class UpdateIT {
             long started = System.nanoTime();
             System.out.println(shell.run(update));
             cluster.awaitReady();
-            assertThat(cluster.uids()).as("pods after the update").isEqualTo(pods);
+            // docs/updating.md announces a restart of the controllers, and of no broker.
+            assertThat(cluster.uids())
+                    .allSatisfy((pod, uid) -> assertThat(uid.equals(pods.get(pod)))
+                            .as(pod + " still runs")
+                            .isEqualTo(pod.contains("-broker-")));
 
-            // Pods start with the new files only now.
-            cluster.statefulSets().forEach(cluster::restart);
+            // Brokers start with the new files only now.
+            cluster.brokerPools().forEach(cluster::restart);
             cluster.awaitReady();
             records.took(started);
             load.stop();

@@ -47,7 +47,7 @@ public final class PoolsKafka implements DecoratedClusterDefinition {
                                 .env("NAMESPACE", EnvironmentSource.field("metadata.namespace"))
                                 .mount("notes", "/notes"))
                         .container(ExtraContainer.of("idle", busybox, tiny)
-                                .command("/bin/sh", "-c", "while :; do sleep 3600 & wait; done")
+                                .command("/bin/sh", "-c", "trap 'exit 0' TERM; while :; do sleep 3600 & wait; done")
                                 .mountReadOnly("notes", "/notes")))
                 .brokerPool(
                         "bulk",

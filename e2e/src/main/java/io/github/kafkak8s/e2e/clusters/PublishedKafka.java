@@ -5,6 +5,7 @@ import io.github.kafkak8s.model.KafkaCluster;
 import io.github.kafkak8s.model.Namespace;
 import io.github.kafkak8s.model.ZooKeeper;
 import io.github.kafkak8s.model.companion.KontrolAgent;
+import io.github.kafkak8s.model.companion.Telegraf;
 import io.github.kafkak8s.model.pod.Image;
 
 /** What samples need that name images and a ZooKeeper which test clusters do not have: no image of Kontrol is public. */
@@ -20,6 +21,8 @@ final class PublishedKafka {
                 .brokers(brokers)
                 .companions(sample.companions().stream()
                         .filter(companion -> !(companion instanceof KontrolAgent))
+                        // The sample's Telegraf would send metrics to a host outside the test cluster.
+                        .filter(companion -> !(companion instanceof Telegraf))
                         .toList())
                 .small();
     }
