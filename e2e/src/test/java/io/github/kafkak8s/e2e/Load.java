@@ -28,8 +28,9 @@ final class Load implements AutoCloseable {
      * @param number tells its records from those of others
      */
     static Load start(KafkaClient client, Topic topic, int number) {
+        // Without linger.ms, each record is a request, and the brokers of a small machine have little CPU left to restart.
         client.run("printf '%s\\n' acks=all enable.idempotence=true retries=2147483647 request.timeout.ms=15000"
-                + " delivery.timeout.ms=300000 max.block.ms=120000 >" + CONFIG);
+                + " delivery.timeout.ms=300000 max.block.ms=120000 linger.ms=100 >" + CONFIG);
         client.login().ifPresent(file -> client.run("cat " + file + " >>" + CONFIG));
         // The tool of Kafka's own system tests: it says which records were acknowledged.
         Background producer = Background.start(
