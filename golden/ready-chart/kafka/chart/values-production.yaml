@@ -31,7 +31,7 @@ controller:
 # Unless you trust the network, turn on TLS and logins now. A later change needs a short break.
 # tls:
 #   enabled: true
-#   issuer: kafka-ca
+#   generated: true
 # topics:
 #   - {name: orders, partitions: 6}
 # users:

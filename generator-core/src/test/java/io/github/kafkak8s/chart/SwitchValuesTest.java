@@ -120,7 +120,8 @@ class SwitchValuesTest {
 
         assertThat(whole.render("orders", "shop", values).yaml()).contains("orders-controller", "8Gi", "100Gi");
         assertThat(whole.render("orders", "shop", uncommented).yaml())
-                .contains("kind: PodMonitor", "shop-kafka-credentials");
+                .contains("kind: PodMonitor", "shop-kafka-credentials")
+                .doesNotContain("apiVersion: cert-manager.io");
     }
 
     @Test

@@ -107,7 +107,7 @@ Anyone who can get a certificate from the cluster's CA can choose the brokers' s
 # Unless you trust the network, turn on TLS and logins now. A later change needs a short break.
 # tls:
 #   enabled: true
-#   issuer: kafka-ca
+#   generated: true
 # topics:
 #   - {name: orders, partitions: 6}
 # users:
