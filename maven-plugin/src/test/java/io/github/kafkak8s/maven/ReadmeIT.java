@@ -100,7 +100,8 @@ class ReadmeIT {
         assertThat(generate.exitCode()).as(generate.output()).isZero();
         assertThat(generate.output()).doesNotContain("[WARNING]");
         assertThat(folder.resolve("deploy/my-kafka/manifests/60-statefulset-my-kafka-controller.yaml"))
-                .exists();
+                .content()
+                .contains("requiredDuringSchedulingIgnoredDuringExecution");
     }
 
     /** Returns the source of the description. */
