@@ -9,7 +9,7 @@
 {{- end }}
 {{- $quorum := include "kafka-k8s.kafka.quorum" (first .).before | mustFromJson }}
 {{- $pods := dig $quorum.set "set" "spec" "replicas" 0 (first .).before | int }}
-{{- if eq (len $quorum.members) (int $defaults.voters | default (ternary 3 $pods (eq $pods 4))) }}{{ $_ := unset $defaults "voters" }}{{ end }}
+{{- if eq (len $quorum.members) (include "kafka-k8s.kafka.votersAmong" (list $root $pods) | int) }}{{ $_ := unset $defaults "voters" }}{{ end }}
 {{- $resets := list }}
 {{- $anyway := ". If you changed them on purpose, see the other problems" }}
 {{- range $name, $running := (first .).before }}

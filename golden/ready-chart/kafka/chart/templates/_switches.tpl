@@ -1,6 +1,10 @@
 {{- define "kafka-k8s.kafka.quorumSize" -}}
-{{- $count := int .Values.replicaCount }}
-{{- ternary .Values.controller.replicaCount (int .Values.voters | default (ternary 3 $count (eq $count 4))) .Values.controller.enabled | int }}
+{{- ternary .Values.controller.replicaCount (include "kafka-k8s.kafka.votersAmong" (list . .Values.replicaCount)) .Values.controller.enabled | int }}
+{{- end }}
+
+{{- define "kafka-k8s.kafka.votersAmong" -}}
+{{- $count := int (last .) }}
+{{- int (first .).Values.voters | default (ternary 3 $count (eq $count 4)) }}
 {{- end }}
 
 {{- define "kafka-k8s.kafka.majority" -}}

@@ -115,6 +115,14 @@ class SwitchUpgradeTest {
     }
 
     @Test
+    void theOldNumberOfBrokersIsAdvisedOnlyIfItKeepsTheQuorum() throws IOException {
+        assertThat(problems("", "replicaCount: 5").get(0)).contains("Or keep replicaCount at 3.");
+        assertThat(String.join("\n", problems("replicaCount: 5, voters: 3", "replicaCount: 7")))
+                .contains("add --set voters=3")
+                .doesNotContain("keep replicaCount");
+    }
+
+    @Test
     void racksAndAnotherOwnerOfTheVolumesPass() throws IOException {
         assertThat(problems(
                         "logLevel: WARN",

@@ -19,8 +19,13 @@ controller:
 [# part: helpers #]
 {{- /* How many pods are KRaft controllers. */}}
 {{- define "[= prefix =].quorumSize" -}}
-{{- $count := int .Values.replicaCount }}
-{{- ternary .Values.controller.replicaCount (int .Values.voters | default (ternary 3 $count (eq $count 4))) .Values.controller.enabled | int }}
+{{- ternary .Values.controller.replicaCount (include "[= prefix =].votersAmong" (list . .Values.replicaCount)) .Values.controller.enabled | int }}
+{{- end }}
+
+{{- /* How many brokers are also controllers in combined mode. Arguments: the root, the number of brokers. */}}
+{{- define "[= prefix =].votersAmong" -}}
+{{- $count := int (last .) }}
+{{- int (first .).Values.voters | default (ternary 3 $count (eq $count 4)) }}
 {{- end }}
 
 {{- /* How many other controllers must run while one stops; 0 if the quorum cannot survive that anyway. */}}

@@ -13,10 +13,12 @@ a problem that says to keep them. Argument: that of "changes"; its problems.
 {{- range splitList "." $path }}{{ $value = get ($value | default dict) . }}{{ end }}
 {{- if eq (toJson $value) (toJson $default) }}{{ $_ := set $defaults $path $default }}{{ end }}
 {{- end }}
+[% if helm.isValue("controller.enabled") %]
 {{- /* If the default of voters results in the running controllers, the advice to set voters names a new value, not a forgotten one. */}}
 {{- $quorum := include "[= prefix =].quorum" (first .).before | fromJson }}
 {{- $pods := dig $quorum.set "set" "spec" "replicas" 0 (first .).before | int }}
-{{- if eq (len $quorum.members) (int $defaults.voters | default (ternary 3 $pods (eq $pods 4))) }}{{ $_ := unset $defaults "voters" }}{{ end }}
+{{- if eq (len $quorum.members) (include "[= prefix =].votersAmong" (list $root $pods) | int) }}{{ $_ := unset $defaults "voters" }}{{ end }}
+[% endif %]
 {{- $resets := list }}
 {{- $anyway := ". If you changed them on purpose, see the other problems" }}
 [% if isSmall %]

@@ -357,8 +357,9 @@ files of its pods.
 {{- if eq $old.kind "combined mode" }}
 {{- $instead = include "[= prefix =].setValue" (list (index . 1) "voters" (len $from | toString)) | print ". To keep the controllers, and run the other pods as plain brokers, " }}
 {{- $pods := int (index . 2).set.spec.replicas }}
-{{- if gt (int (index . 3).set.spec.replicas) $pods }}
-{{- $instead = printf "%s. If you want no new brokers, keep %sreplicaCount at %d" $instead $values $pods }}
+{{- /* The helper "forgotten" finds the value by the words "keep … at". */}}
+{{- if eq (len $from) (include "[= prefix =].votersAmong" (list (index . 1) $pods) | int) }}
+{{- $instead = printf "%s. Or keep %sreplicaCount at %d" $instead $values $pods }}
 {{- end }}
 {{- if lt (int (index . 3).set.spec.replicas) (len $from) }}
 {{- $instead = printf ". Keep %sreplicaCount at %d or more, because you cannot remove brokers that are also controllers" $values (len $from) }}
