@@ -154,6 +154,7 @@ class NotesWarningsTest {
     @Test
     void aShareOfTheDiskAlsoLimitsRemoteStorage() throws IOException {
         String values = """
+                config: {remote.log.storage.system.enable: true, remote.log.storage.manager.class.name: a.B}
                 topics:
                 - {name: both, partitions: 1, diskShare: 10, config: {remote.storage.enable: true}}
                 - {name: local, partitions: 1, diskShare: 10}
@@ -162,7 +163,7 @@ class NotesWarningsTest {
 
         assertThat(notes(ChartFolder.files(READY), values))
                 .contains("Warning: topics[both].diskShare also deletes records in remote storage.")
-                .containsOnlyOnce("Warning");
+                .doesNotContain("topics[local]", "topics[remote]");
     }
 
     @Test

@@ -137,7 +137,7 @@ public final class TopicRules {
                 TopicFiles.leastDisk(layout).isEmpty(),
                 "cannot be calculated, because the size of the disks is unknown. Use retentionPerPartition.");
         here.adviseIf(
-                "true".equals(topic.config().get("remote.storage.enable")),
+                "true".equalsIgnoreCase(topic.config().get("remote.storage.enable")),
                 "also deletes records from remote storage when the topic exceeds its share."
                         + " To limit only local disk usage, set local.retention.bytes instead.");
     }

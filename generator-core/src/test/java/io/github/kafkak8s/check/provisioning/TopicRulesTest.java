@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The rules about topics, with the exact message that users see. */
 class TopicRulesTest {
@@ -202,9 +203,12 @@ class TopicRulesTest {
                                 .set("remote.log.storage.manager.class.name", "com.example.Storage")));
     }
 
-    @Test
-    void aShareOfDisksAlsoLimitsRemoteStorage() {
-        assertThat(Check.advice(tiered(ORDERS.partitions(3).diskShare(20))))
+    @ParameterizedTest
+    @ValueSource(strings = {"true", "TRUE"})
+    void aShareOfDisksAlsoLimitsRemoteStorage(String enabled) {
+        Topic topic = ORDERS.partitions(3).diskShare(20).config("remote.storage.enable", enabled);
+
+        assertThat(Check.advice(topics(topic).brokers(tiered(ORDERS).brokers())))
                 .map(Problem::toString)
                 .contains("topics[orders].diskShare: also deletes records from remote storage when the topic exceeds"
                         + " its share. To limit only local disk usage, set local.retention.bytes instead.");
