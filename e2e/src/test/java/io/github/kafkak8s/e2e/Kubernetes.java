@@ -221,8 +221,11 @@ final class Kubernetes {
         }
     }
 
-    /** Sets a label to {@code true} on the first node without taints. */
+    /** Sets a label to {@code true} on the first node without taints, unless an earlier run has labelled a node. */
     void labelOneNode(String key) {
+        if (!client().nodes().withLabel(key).list().getItems().isEmpty()) {
+            return;
+        }
         Node first = client().nodes().list().getItems().stream()
                 .filter(node -> node.getSpec().getTaints().isEmpty())
                 .findFirst()

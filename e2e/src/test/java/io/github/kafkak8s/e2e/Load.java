@@ -28,7 +28,8 @@ final class Load implements AutoCloseable {
      * @param number tells its records from those of others
      */
     static Load start(KafkaClient client, Topic topic, int number) {
-        // Without linger.ms, each record is a request, and the brokers of a small machine have little CPU left to restart.
+        // Without linger.ms, each record is a request, and the brokers of a small machine have little CPU left to
+        // restart.
         client.run("printf '%s\\n' acks=all enable.idempotence=true retries=2147483647 request.timeout.ms=15000"
                 + " delivery.timeout.ms=300000 max.block.ms=120000 linger.ms=100 >" + CONFIG);
         client.login().ifPresent(file -> client.run("cat " + file + " >>" + CONFIG));

@@ -6,6 +6,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
@@ -28,8 +29,9 @@ record Shell(Path folder) {
             boolean ended = process.waitFor(MINUTES, TimeUnit.MINUTES);
             String output = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
             if (!ended) {
-                process.descendants().forEach(ProcessHandle::destroy);
-                process.destroy();
+                List<ProcessHandle> children = process.descendants().toList();
+                process.destroyForcibly();
+                children.forEach(ProcessHandle::destroyForcibly);
                 throw new AssertionError("stopped after " + MINUTES + " minutes: " + script + "\n" + output);
             }
             if (process.exitValue() != 0) {

@@ -85,7 +85,7 @@ class UpdateIT {
             records.took(started);
             load.stop();
         }
-        assertThat(cluster.uids()).doesNotContainValue(pods.values().iterator().next());
+        assertThat(cluster.uids().values()).doesNotContainAnyElementsOf(pods.values());
         topic.awaitInSync();
         records.check(topic);
     }
