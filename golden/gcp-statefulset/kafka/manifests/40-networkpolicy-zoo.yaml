@@ -18,6 +18,11 @@ spec:
           app.kubernetes.io/name: kafka
     - podSelector:
         matchLabels:
+          app.kubernetes.io/component: zookeeper
+          app.kubernetes.io/instance: kafka
+          app.kubernetes.io/name: kafka
+    - podSelector:
+        matchLabels:
           app.kubernetes.io/component: cmak
           app.kubernetes.io/instance: kafka
           app.kubernetes.io/name: kafka

@@ -18,6 +18,11 @@ spec:
           app.kubernetes.io/name: kafka
     - podSelector:
         matchLabels:
+          app.kubernetes.io/component: zookeeper
+          app.kubernetes.io/instance: invoices
+          app.kubernetes.io/name: kafka
+    - podSelector:
+        matchLabels:
           app.kubernetes.io/component: controller
           app.kubernetes.io/instance: invoices
           app.kubernetes.io/name: kafka

@@ -16,6 +16,11 @@ spec:
           app.kubernetes.io/component: broker
           app.kubernetes.io/instance: kafka
           app.kubernetes.io/name: kafka
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/component: zookeeper
+          app.kubernetes.io/instance: kafka
+          app.kubernetes.io/name: kafka
     ports:
     - port: client
       protocol: TCP

@@ -73,7 +73,7 @@
 
 {{- define "kafka-k8s.fast.job" -}}
 {{- with first . }}
-{{- include "kafka-k8s.fast.fullname" . }}-{{ last $ }}-{{ printf "%s %s %d c3ce0b9fa78a" (toJson .Values) .Chart.Version .Release.Revision | sha256sum | trunc 8 }}
+{{- include "kafka-k8s.fast.fullname" . }}-{{ last $ }}-{{ printf "%s %s %d 1f675454db3d" (toJson .Values) .Chart.Version .Release.Revision | sha256sum | trunc 8 }}
 {{- end }}
 {{- end }}
 

@@ -18,6 +18,9 @@ spec:
     - podSelector:
         matchLabels:
           {{- include "kafka-k8s.fast.broker.selectorLabels" . | nindent 10 }}
+    - podSelector:
+        matchLabels:
+          {{- include "kafka-k8s.fast.zookeeper.selectorLabels" . | nindent 10 }}
     ports:
     - port: client
       protocol: TCP

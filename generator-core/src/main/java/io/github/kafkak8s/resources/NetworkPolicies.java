@@ -144,7 +144,7 @@ public final class NetworkPolicies {
         List<NetworkPolicyIngressRule> rules = new ArrayList<>();
         switch (podSet.kind()) {
             case ZOOKEEPER -> {
-                rules.add(rule(List.of(layout.zooKeeperPort()), ofZooKeeper(layout, brokers)));
+                rules.add(rule(List.of(layout.zooKeeperPort()), ofZooKeeper(layout, brokers, same)));
                 rules.add(rule(List.of(Port.ZOOKEEPER_SERVER, Port.ZOOKEEPER_ELECTION), List.of(same)));
             }
             case CONTROLLER ->
@@ -176,9 +176,9 @@ public final class NetworkPolicies {
         return peers.isEmpty() ? List.of(metrics) : List.of(metrics, rule(byMetrics.get(false), peers));
     }
 
-    /** Who connects to ZooKeeper: brokers, and companions that say so. */
-    private static List<NetworkPeer> ofZooKeeper(Layout layout, NetworkPeer brokers) {
-        List<NetworkPeer> peers = new ArrayList<>(List.of(brokers));
+    /** Who connects to ZooKeeper: brokers, some companions, and a stopping server, which checks that the other servers answer. */
+    private static List<NetworkPeer> ofZooKeeper(Layout layout, NetworkPeer brokers, NetworkPeer servers) {
+        List<NetworkPeer> peers = new ArrayList<>(List.of(brokers, servers));
         newControllers(layout).ifPresent(peers::add);
         CompanionPods.apart(layout).stream()
                 .filter(Companion::usesZooKeeper)

@@ -11,6 +11,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Lifecycle;
 import io.fabric8.kubernetes.api.model.LocalObjectReference;
 import io.fabric8.kubernetes.api.model.PodSpec;
+import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.VolumeMount;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
@@ -43,6 +44,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What must hold for the objects of any cluster. */
 class ClusterResourcesTest {
@@ -194,6 +196,31 @@ class ClusterResourcesTest {
                             .allSatisfy(peer -> assertThat(peer.getPodSelector().getMatchLabels())
                                     .containsKey(Labels.COMPONENT)));
         }
+    }
+
+    /** If a policy hides its peers, a stopping pod waits for ten minutes, or does not wait for a majority at all. */
+    @ParameterizedTest
+    @ValueSource(strings = {"zookeeper-production", "secured-zookeeper", "kraft-production", "secured", "laptop"})
+    void podsReachThePortOnWhichTheyAskTheirPeers(String sample) {
+        KafkaCluster cluster = Samples.all().get(sample);
+
+        assertThat(all(cluster, StatefulSet.class)).isNotEmpty().allSatisfy(set -> {
+            String name = set.getMetadata().getName();
+            PodTemplateSpec pod = set.getSpec().getTemplate();
+            String script =
+                    named(cluster, ConfigMap.class, name + "-config").getData().get("functions.sh");
+            String asked = pod.getSpec().getContainers().get(0).getPorts().stream()
+                    .filter(port -> script.contains("/dev/tcp/$1/" + port.getContainerPort()))
+                    .findFirst()
+                    .orElseThrow()
+                    .getName();
+            assertThat(named(cluster, NetworkPolicy.class, name).getSpec().getIngress())
+                    .filteredOn(rule -> rule.getPorts().stream()
+                            .anyMatch(port -> asked.equals(port.getPort().getStrVal())))
+                    .flatMap(NetworkPolicyIngressRule::getFrom)
+                    .anySatisfy(peer -> assertThat(pod.getMetadata().getLabels())
+                            .containsAllEntriesOf(peer.getPodSelector().getMatchLabels()));
+        });
     }
 
     @Test
@@ -383,6 +410,13 @@ class ClusterResourcesTest {
                 .filter(type::isInstance)
                 .map(type::cast)
                 .toList();
+    }
+
+    private static <T extends HasMetadata> T named(KafkaCluster cluster, Class<T> type, String name) {
+        return all(cluster, type).stream()
+                .filter(object -> object.getMetadata().getName().equals(name))
+                .findFirst()
+                .orElseThrow();
     }
 
     private static Stream<Container> containers(PodSpec pod) {
