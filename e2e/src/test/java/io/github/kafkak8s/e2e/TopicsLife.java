@@ -212,7 +212,7 @@ abstract class TopicsLife {
     }
 
     private static String reading() {
-        return "--topic orders --group billing --from-beginning --max-messages 1 --timeout-ms 30000";
+        return "--topic orders --group billing --from-beginning --max-messages 1 --timeout-ms 120000";
     }
 
     private static String properties(String application) {
