@@ -34,6 +34,15 @@ record TopicsJob(KafkaPods cluster) {
                 .orElseThrow();
     }
 
+    /** Deletes the Job's pods, and waits until their processes have ended. Kubernetes then starts another pod. */
+    void kill() {
+        for (Pod pod : pods()) {
+            var resource = cluster.resource(pod.getMetadata().getName());
+            resource.withGracePeriod(1).delete();
+            Waits.await("the end of the Job's pod", END).until(() -> resource.get() == null);
+        }
+    }
+
     boolean failed() {
         return end().filter("Failed"::equals).isPresent();
     }

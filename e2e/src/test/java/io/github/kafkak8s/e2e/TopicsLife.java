@@ -15,6 +15,8 @@ import io.github.kafkak8s.model.storage.Storage;
 import io.github.kafkak8s.model.unit.Size;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Map;
+import java.util.UUID;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -149,8 +151,11 @@ abstract class TopicsLife {
     @Order(6)
     @DisplayName("a Job that is killed half-way goes on")
     void aKilledJobGoesOn() throws IOException {
+        // The Job creates topics first, and then waits for the missing Secret. So it cannot complete before it is
+        // killed.
         KafkaCluster many = description
-                .applications(CHECKOUT)
+                .applications(
+                        CHECKOUT, Application.named("audit").consumes("orders").passwordSecret("audit-password"))
                 .topics(IntStream.rangeClosed(0, 300)
                         .mapToObj(i -> i == 0
                                 ? ORDERS.partitions(8)
@@ -158,17 +163,16 @@ abstract class TopicsLife {
                         .toArray(Topic[]::new));
         job.forget();
         running.apply(many);
-        Waits.await("the Job at work", Duration.ofMinutes(2))
-                .until(() -> job.pods().stream()
-                        .anyMatch(pod -> cluster.resource(pod.getMetadata().getName())
-                                .getLog()
-                                .contains("created")));
-        job.pods()
-                .forEach(pod -> cluster.resource(pod.getMetadata().getName())
-                        .withGracePeriod(0)
-                        .delete());
+        Waits.await("the first new topic", Duration.ofMinutes(5))
+                .until(() -> admin("kafka-topics", "--list").contains("many-"));
+        job.kill();
+        Kubernetes.get()
+                .createSecret(
+                        cluster.namespace(),
+                        "audit-password",
+                        Map.of("password", UUID.randomUUID().toString()));
 
-        assertThat(job.log()).contains("301 topics and 1 application are as described");
+        assertThat(job.log()).contains("user audit:", "301 topics and 2 applications are as described");
         assertThat(admin("kafka-topics", "--list").lines().filter(name -> name.startsWith("many-")))
                 .hasSize(300);
     }
