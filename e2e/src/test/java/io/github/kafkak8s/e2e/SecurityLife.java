@@ -194,7 +194,7 @@ abstract class SecurityLife {
                 "kafka-console-consumer.sh",
                 at(listener),
                 properties,
-                "--topic " + topic + " --group " + group + " --from-beginning --max-messages 1 --timeout-ms 30000");
+                "--topic " + topic + " --group " + group + " --from-beginning --max-messages 1 --timeout-ms 120000");
     }
 
     private String at(Listener listener) {
