@@ -122,6 +122,12 @@ final class KafkaClient {
         return Command.run(pod(), CONTAINER, script, Duration.ofMinutes(5));
     }
 
+    /** Sends an HTTP request as it is, and returns the response. Not every image has an HTTP client, but Kafka's scripts need Bash. */
+    String http(String host, int port, String request) {
+        return run("/bin/bash -c 'exec 3<>/dev/tcp/" + host + "/" + port + " && printf %s \"$1\" >&3 && cat <&3' - '"
+                + request + "'");
+    }
+
     KafkaPods cluster() {
         return cluster;
     }

@@ -158,8 +158,7 @@ abstract class MonitoringLife {
     private String request(KafkaClient client, String line, String headers, String body) {
         String host = cluster.cluster() + "-kafbat-ui";
         String request = String.join("\r\n", line + " HTTP/1.0", "Host: " + host, headers, "", body);
-        return client.run(
-                "/bin/bash -c 'exec 3<>/dev/tcp/" + host + "/8080; printf %s \"$1\" >&3; cat <&3' - '" + request + "'");
+        return client.http(host, 8080, request);
     }
 
     @Test

@@ -16,9 +16,6 @@ import java.util.stream.IntStream;
 final class Scrape {
     private static final Path PROMISE =
             Path.of(System.getProperty("rootDirectory")).resolve("docs/reference/metrics.md");
-    /** Through bash, which Kafka's own scripts need, too: not every image has an HTTP client. */
-    private static final String GET = "/bin/bash -c 'exec 3<>/dev/tcp/%s/9404"
-            + " && printf \"GET /metrics HTTP/1.0\\r\\n\\r\\n\" >&3 && cat <&3'";
 
     private final KafkaClient client;
     private final StatefulSet pods;
@@ -54,7 +51,8 @@ final class Scrape {
 
     /** What a pod answers: the type of each metric that has a value. */
     private Map<String, String> types(String host) {
-        List<String> lines = client.run(GET.formatted(host)).lines().toList();
+        List<String> lines =
+                client.http(host, 9404, "GET /metrics HTTP/1.0\r\n\r\n").lines().toList();
         Set<String> names = lines.stream()
                 .filter(line -> !line.startsWith("#"))
                 .map(line -> line.split("[{ ]", 2)[0])
