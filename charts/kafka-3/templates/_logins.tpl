@@ -72,12 +72,13 @@ plainUsers.existingSecret: is empty. Name a Secret that has the password of each
 {{- else if include "kafka-k8s.kafka.credentials" $ | mustFromJson | keys | has .existingSecret }}
 plainUsers.existingSecret: {{ .existingSecret }} is the Secret of an entry in users, which a Job fills. Use a separate Secret
 {{- end }}
-{{- if not (include "kafka-k8s.kafka.plainUsers" $ | mustFromJson).env }}
+{{- $passwords := (include "kafka-k8s.kafka.plainUsers" $ | mustFromJson).env }}
+{{- if not $passwords }}
 plainUsers.names: have no effect, because no listener accepts passwords. Use the protocol SASL_SSL or SASL_PLAINTEXT, or remove plainUsers
 {{- end }}
-{{- range (include "kafka-k8s.kafka.plainUsers" $ | mustFromJson).env }}
+{{- range $passwords }}
 {{- if hasKey ($.Values.env | default dict) .name }}
-env.{{ .name }}: would replace a password from plainUsers.existingSecret. Remove the variable
+env.{{ .name }}: would replace a password from plainUsers.existingSecret. If clients use this password, first copy it into the key {{ .valueFrom.secretKeyRef.key }} of that Secret. Then remove the variable
 {{- end }}
 {{- end }}
 {{- range $key, $any := include "kafka-k8s.kafka.config" $ | mustFromJson }}

@@ -45,7 +45,7 @@ class ExtraValuesTest {
             TLS, listeners: {client: {protocol: SSL}}, companions: {kafkaExporter: {enabled: true}} | companions.kafkaExporter.enabled: needs a password
             TLS, externalAccess: {enabled: true, domain: a.com, protocol: SASL_PLAINTEXT} | set externalAccess.acceptOpen to true
             TLS, plainUsers: {names: [a]} | plainUsers.existingSecret: is empty
-            TLS, plainUsers: {names: [a], existingSecret: a}, env: {PLAIN_PASSWORD_client_a: b} | env.PLAIN_PASSWORD_client_a: would replace a password
+            TLS, plainUsers: {names: [a], existingSecret: a}, env: {PLAIN_PASSWORD_client_a: b} | env.PLAIN_PASSWORD_client_a: would replace a password from plainUsers.existingSecret. If clients use this password, first copy it into the key a of
             TLS, plainUsers: {existingSecret: a} | plainUsers.existingSecret: has no effect without plainUsers.names
             TLS, listeners: {client: {protocol: SSL}}, plainUsers: {names: [a], existingSecret: a} | no listener accepts passwords
             TLS, users: [{name: a, fullAccess: true, owns: [a]}] | users[a].fullAccess: includes all other permissions

@@ -82,12 +82,13 @@ plainUsers.existingSecret: is empty. Name a Secret that has the password of each
 {{- else if include "[= prefix =].credentials" $ | fromJson | keys | has .existingSecret }}
 plainUsers.existingSecret: {{ .existingSecret }} is the Secret of an entry in users, which a Job fills. Use a separate Secret
 {{- end }}
-{{- if not (include "[= prefix =].plainUsers" $ | fromJson).env }}
+{{- $passwords := (include "[= prefix =].plainUsers" $ | fromJson).env }}
+{{- if not $passwords }}
 plainUsers.names: have no effect, because no listener accepts passwords. Use the protocol SASL_SSL or SASL_PLAINTEXT, or remove plainUsers
 {{- end }}
-{{- range (include "[= prefix =].plainUsers" $ | fromJson).env }}
+{{- range $passwords }}
 {{- if hasKey ($.Values.env | default dict) .name }}
-env.{{ .name }}: would replace a password from plainUsers.existingSecret. Remove the variable
+env.{{ .name }}: would replace a password from plainUsers.existingSecret. If clients use this password, first copy it into the key {{ .valueFrom.secretKeyRef.key }} of that Secret. Then remove the variable
 {{- end }}
 {{- end }}
 {{- range $key, $any := include "[= prefix =].config" $ | fromJson }}
