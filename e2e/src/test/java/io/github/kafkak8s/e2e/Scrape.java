@@ -64,10 +64,10 @@ final class Scrape {
                 .collect(Collectors.toMap(type -> type[2], type -> type[3]));
     }
 
-    /** The rows of the table: name and type. */
+    /** The name and type of each metric on the page. The page's other tables list alerts, whose names are capitalized. */
     private static Map<String, String> promised(Set<String> answering) throws IOException {
         return Files.readAllLines(PROMISE).stream()
-                .filter(line -> line.startsWith("| `"))
+                .filter(line -> line.matches("\\| `[a-z].*"))
                 .map(row -> row.split(" *\\| *", -1))
                 .filter(cells -> answering.contains(cells[3]))
                 .collect(Collectors.toMap(cells -> cells[1].replace("`", ""), cells -> cells[2]));
