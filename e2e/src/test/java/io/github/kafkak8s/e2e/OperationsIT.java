@@ -31,8 +31,8 @@ import org.junit.jupiter.api.io.TempDir;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class OperationsIT {
     private static final String NAMESPACE = "kafka-k8s-e2e-operations";
-    private static final Pattern LOST_BROKER = Pattern.compile(
-            "kubectl [^\n]*pvc data-operations-broker-2 [^\n]*\nkubectl [^\n]*pod operations-broker-2\nkubectl apply [^\n]*\n");
+    private static final Pattern LOST_BROKER =
+            Pattern.compile("kubectl .* delete pvc data-operations-broker-2 .*\n(kubectl .*\n)+");
 
     private PlannedCluster cluster;
 

@@ -93,24 +93,42 @@ public final class OperationsPage {
     }
 
     private List<String> replace(PodSet podSet) {
-        List<DataVolume> claimed =
-                DataVolume.of(podSet).stream().filter(DataVolume::isClaimed).toList();
+        String pod = anyOrdinal(podSet.pod(0));
+        List<String> volumes = names(podSet, DataVolume::isStatic, data -> data.persistentVolume(podSet, 0));
+        List<String> claims = names(podSet, DataVolume::isClaimed, data -> data.claim(podSet, 0));
+        List<String> grown = names(podSet, DataVolume::isGrown, data -> data.claim(podSet, 0));
+
         List<String> commands = new ArrayList<>();
-        claimed.stream()
-                .filter(DataVolume::isStatic)
-                .map(data -> anyOrdinal(data.persistentVolume(podSet, 0)))
-                .forEach(volume -> commands.add("kubectl delete pv " + volume + " --wait=false"));
-        claimed.stream()
-                .map(data -> anyOrdinal(data.claim(podSet, 0)))
-                .forEach(claim -> commands.add(kubectl + "delete pvc " + claim + " --wait=false"));
-        commands.add(kubectl + "delete pod " + anyOrdinal(podSet.pod(0)));
-        if (claimed.stream().anyMatch(DataVolume::isGrown)) {
-            commands.add("kubectl apply --server-side --force-conflicts -k ."
-                    + "   # expands the new claim, which starts with the original size");
-        } else if (claimed.stream().anyMatch(data -> data.isStatic() || data.isClaimedByManifests())) {
-            commands.add("kubectl apply --server-side -k .   # recreates the claim");
+        volumes.forEach(volume -> commands.add("kubectl delete pv " + volume + " --wait=false"));
+        claims.forEach(claim -> commands.add(kubectl + "delete pvc " + claim + " --wait=false"));
+        commands.add(kubectl + "delete pod " + pod);
+        if (!volumes.isEmpty()) {
+            commands.add("kubectl wait pv " + String.join(" ", volumes) + " --for=delete --timeout=5m");
+            commands.add("kubectl apply --server-side -k .   # recreates the volume"
+                    + (grown.isEmpty() ? "" : ". Ignore a conflict about the size of a claim"));
+        }
+        if (DataVolume.of(podSet).stream().anyMatch(DataVolume::isClaimedByManifests)) {
+            // The StatefulSet creates the pod only after it has replaced the old claims.
+            commands.add(kubectl + "wait pod " + pod + " --for=create --timeout=5m");
+            if (grown.isEmpty()) {
+                commands.add("kubectl apply --server-side -k .   # takes over the new claim");
+            } else {
+                // Kubernetes refuses to expand a claim that is not bound yet.
+                commands.add(kubectl + "wait pvc " + String.join(" ", grown)
+                        + " '--for=jsonpath={.status.phase}=Bound' --timeout=10m");
+                commands.add("kubectl apply --server-side --force-conflicts -k ."
+                        + "   # expands the new claim, which starts with the original size");
+            }
         }
         return commands;
+    }
+
+    private static List<String> names(PodSet podSet, Predicate<DataVolume> which, Function<DataVolume, String> name) {
+        return DataVolume.of(podSet).stream()
+                .filter(which)
+                .map(name)
+                .map(OperationsPage::anyOrdinal)
+                .toList();
     }
 
     private void features() {

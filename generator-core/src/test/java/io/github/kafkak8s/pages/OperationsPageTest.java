@@ -12,8 +12,10 @@ import io.github.kafkak8s.model.ZooKeeper;
 import io.github.kafkak8s.model.listener.Certificates;
 import io.github.kafkak8s.model.storage.Claim;
 import io.github.kafkak8s.model.storage.ClaimRetention.Policy;
+import io.github.kafkak8s.model.storage.LocalVolume;
 import io.github.kafkak8s.model.storage.Storage;
 import io.github.kafkak8s.model.unit.Size;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -22,10 +24,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 class OperationsPageTest {
     private static final Claim CLAIM = Storage.claim(Size.gibibytes(20));
 
-    private static String page(Claim claim) {
+    private static String page(Storage storage) {
         return Generator.manifests(KafkaCluster.named("shop")
                         .coordination(KRaft.dedicated(3))
-                        .brokers(Brokers.of(3).storage(claim)))
+                        .brokers(Brokers.of(3).storage(storage)))
                 .get("OPERATIONS.md");
     }
 
@@ -38,14 +40,33 @@ class OperationsPageTest {
     @Test
     void aGrownClaimIsTakenOverAgain() {
         assertThat(page(CLAIM.grownFrom(Size.gibibytes(10))))
-                .contains("delete pod shop-broker-ORDINAL\nkubectl apply --server-side --force-conflicts -k . ")
+                .containsSubsequence(
+                        "delete pod shop-broker-ORDINAL\n",
+                        "wait pod shop-broker-ORDINAL --for=create ",
+                        "wait pvc data-shop-broker-ORDINAL '--for=jsonpath={.status.phase}=Bound' --timeout=10m\n"
+                                + "kubectl apply --server-side --force-conflicts -k . ")
                 .contains("delete pod shop-controller-ORDINAL\n```\n");
     }
 
     @Test
     void manifestsMakeTheirClaimsAgain() {
         assertThat(page(CLAIM.asManifests()))
-                .contains("delete pod shop-broker-ORDINAL\nkubectl apply --server-side -k . ");
+                .contains("wait pod shop-broker-ORDINAL --for=create --timeout=5m\nkubectl apply --server-side -k . ");
+    }
+
+    /** Without its local volume, the pod gets no node, and its other claim is never bound. */
+    @Test
+    void aLocalVolumeIsRecreatedBeforeAClaimGrows() {
+        LocalVolume[] disks = IntStream.range(0, 3)
+                .mapToObj(i -> new LocalVolume("node" + i, "/mnt/kafka"))
+                .toArray(LocalVolume[]::new);
+
+        assertThat(page(Storage.jbod(Storage.local(Size.gibibytes(20), disks), CLAIM.grownFrom(Size.gibibytes(10)))))
+                .containsSubsequence(
+                        "delete pod shop-broker-ORDINAL\nkubectl wait pv ",
+                        "-ORDINAL --for=delete --timeout=5m\nkubectl apply --server-side -k . ",
+                        "Ignore a conflict",
+                        "=Bound' --timeout=10m\nkubectl apply --server-side --force-conflicts -k . ");
     }
 
     @Test
