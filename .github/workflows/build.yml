@@ -67,6 +67,8 @@ jobs:
           java-version: 17
           cache: maven
       - run: go run sigs.k8s.io/kind@v0.30.0 create cluster --wait 5m
+      - name: Let OperationsIT enlarge claims
+        run: kubectl patch storageclass standard -p '{"allowVolumeExpansion":true}'
       - run: mvn -B -ntp verify -Pe2e -Dit.test='ManifestsIT*,ChartIT*,ChangesIT,MigrationIT,OneVoterIT,OperationsIT,ReadyChartRenameIT,TopicsIT*'
 
   supply-chain:
