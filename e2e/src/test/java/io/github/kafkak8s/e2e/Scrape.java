@@ -67,7 +67,7 @@ final class Scrape {
     /** The name and type of each metric on the page. The page's other tables list alerts, whose names are capitalized. */
     private static Map<String, String> promised(Set<String> answering) throws IOException {
         return Files.readAllLines(PROMISE).stream()
-                .filter(line -> line.matches("\\| `[a-z].*"))
+                .filter(line -> line.matches("\\| `[a-z]+_.*"))
                 .map(row -> row.split(" *\\| *", -1))
                 .filter(cells -> answering.contains(cells[3]))
                 .collect(Collectors.toMap(cells -> cells[1].replace("`", ""), cells -> cells[2]));

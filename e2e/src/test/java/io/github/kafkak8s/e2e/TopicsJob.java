@@ -1,5 +1,7 @@
 package io.github.kafkak8s.e2e;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.batch.v1.JobCondition;
@@ -36,7 +38,9 @@ record TopicsJob(KafkaPods cluster) {
 
     /** Deletes the Job's pods, and waits until their processes have ended. Kubernetes then starts another pod. */
     void kill() {
-        for (Pod pod : pods()) {
+        List<Pod> pods = pods();
+        assertThat(pods).as("pods of the Job").isNotEmpty();
+        for (Pod pod : pods) {
             var resource = cluster.resource(pod.getMetadata().getName());
             resource.withGracePeriod(1).delete();
             Waits.await("the end of the Job's pod", END).until(() -> resource.get() == null);
