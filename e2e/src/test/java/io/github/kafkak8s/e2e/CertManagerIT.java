@@ -189,7 +189,8 @@ class CertManagerIT {
                         client, folder + "/" + key, text.replace("/etc/kafka-credentials", folder)));
         assertThat(client.run("/opt/kafka/bin/kafka-console-consumer.sh --bootstrap-server $(cat " + folder
                         + "/bootstrap.servers) --command-config " + folder + "/client.properties --topic "
-                        + RunningApplication.TOPIC + " --from-beginning --max-messages 1 --timeout-ms 120000 2>&1"))
+                        + RunningApplication.TOPIC + " --from-beginning --max-messages 1" + KafkaClient.READ_TIMEOUT
+                        + " 2>&1"))
                 .contains("Processed a total of 1 messages");
     }
 

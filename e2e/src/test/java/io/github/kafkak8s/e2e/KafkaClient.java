@@ -18,6 +18,9 @@ final class KafkaClient {
     /** Where Secrets are, each in a folder with its name. */
     static final String SECRETS = "/secrets";
 
+    /** An option of a console consumer that expects records. The first consumer of a cluster waits for the offsets topic. */
+    static final String READ_TIMEOUT = " --timeout-ms 120000";
+
     private static final String CONTAINER = "client";
     private static final long USER = 1000;
 
@@ -109,7 +112,7 @@ final class KafkaClient {
                 + command("kafka-console-producer.sh", "--topic " + topic));
         String read = tool(
                 "kafka-console-consumer.sh",
-                "--topic " + topic + " --from-beginning --timeout-ms 120000 --max-messages " + count);
+                "--topic " + topic + " --from-beginning --max-messages " + count + READ_TIMEOUT);
         return Tally.of(
                 IntStream.range(first, first + count)
                         .mapToObj(Integer::toString)

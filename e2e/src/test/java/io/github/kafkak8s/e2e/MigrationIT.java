@@ -64,7 +64,7 @@ class MigrationIT {
         allow("alice");
         client.tool(
                 "kafka-console-consumer.sh",
-                "--topic ledger --group readers --from-beginning --max-messages 700 --timeout-ms 60000");
+                "--topic ledger --group readers --from-beginning --max-messages 700" + KafkaClient.READ_TIMEOUT);
         metadata = metadata();
         assertThat(metadata)
                 .contains("retention.ms=777777777", "SCRAM-SHA-512", "producer_byte_rate", "readers", "User:alice");

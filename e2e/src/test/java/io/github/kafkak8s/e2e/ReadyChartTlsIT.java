@@ -144,7 +144,7 @@ class ReadyChartTlsIT {
     private Tally readNext(int first, int last) {
         List<String> written =
                 IntStream.rangeClosed(first, last).mapToObj(Integer::toString).toList();
-        String read = client.run(console("consumer", "billing") + " --from-beginning --timeout-ms 60000"
+        String read = client.run(console("consumer", "billing") + " --from-beginning" + KafkaClient.READ_TIMEOUT
                 + " --max-messages " + written.size());
         return Tally.of(written, read.lines().toList());
     }

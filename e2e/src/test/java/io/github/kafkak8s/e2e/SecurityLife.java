@@ -194,7 +194,8 @@ abstract class SecurityLife {
                 "kafka-console-consumer.sh",
                 at(listener),
                 properties,
-                "--topic " + topic + " --group " + group + " --from-beginning --max-messages 1 --timeout-ms 120000");
+                "--topic " + topic + " --group " + group + " --from-beginning --max-messages 1"
+                        + KafkaClient.READ_TIMEOUT);
     }
 
     private String at(Listener listener) {

@@ -255,7 +255,8 @@ class TokensIT {
         return run(
                 application,
                 "kafka-console-consumer.sh --bootstrap-server $(cat bootstrap.servers) --consumer.config"
-                        + " client.properties --topic orders --from-beginning --max-messages 1 --timeout-ms 120000");
+                        + " client.properties --topic orders --from-beginning --max-messages 1"
+                        + KafkaClient.READ_TIMEOUT);
     }
 
     /** The longest delay that brokers impose on a producer of two megabytes. */

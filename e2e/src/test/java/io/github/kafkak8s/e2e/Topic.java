@@ -80,11 +80,11 @@ final class Topic {
     Tally read(UnaryOperator<String> consumer) {
         int size = size();
         List<String> read = consumer.apply(
-                        "--topic " + name + " --from-beginning --max-messages " + size + " --timeout-ms 60000")
+                        "--topic " + name + " --from-beginning --max-messages " + size + KafkaClient.READ_TIMEOUT)
                 .lines()
                 .toList();
         // On a busy machine it may give up without an error, and nothing is lost.
-        assertThat(read).as("records that came within a minute").hasSize(size);
+        assertThat(read).as("records that came in time").hasSize(size);
         return Tally.of(written, read);
     }
 

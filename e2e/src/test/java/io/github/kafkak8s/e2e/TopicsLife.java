@@ -149,10 +149,9 @@ abstract class TopicsLife {
 
     @Test
     @Order(6)
-    @DisplayName("a Job that is killed half-way goes on")
+    @DisplayName("a Job that is killed between topics and users goes on")
     void aKilledJobGoesOn() throws IOException {
-        // The Job creates topics first, and then waits for the missing Secret. So it cannot complete before it is
-        // killed.
+        // After the topics, the Job waits for the missing Secret. So it cannot complete before it is killed.
         KafkaCluster many = description
                 .applications(
                         CHECKOUT, Application.named("audit").consumes("orders").passwordSecret("audit-password"))
@@ -216,7 +215,7 @@ abstract class TopicsLife {
     }
 
     private static String reading() {
-        return "--topic orders --group billing --from-beginning --max-messages 1 --timeout-ms 120000";
+        return "--topic orders --group billing --from-beginning --max-messages 1" + KafkaClient.READ_TIMEOUT;
     }
 
     private static String properties(String application) {
