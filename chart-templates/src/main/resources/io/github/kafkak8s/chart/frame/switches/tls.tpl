@@ -231,9 +231,11 @@ Anyone who can get a certificate from the cluster's CA can choose the brokers' s
 {{- if hasPrefix "SASL" $listener.protocol }}
 {{- $lines = append $lines "scram=true" }}
 {{- with .passwordSecret }}{{ $lines = print "password.secret=" . | append $lines }}{{ end }}
+[% if helm.isSwitch("externalAccess.enabled") %]
 {{- if .external }}
 {{- $lines = regexReplaceAll ":[0-9]+" (include "[= prefix =].brokerServers" $) (int $.Values.externalAccess.port | print ":") | print "login.servers=" | append $lines }}
 {{- end }}
+[% endif %]
 {{- end }}
 {{- if hasSuffix "SSL" $listener.protocol }}{{ $lines = append $lines "authority=[= authority =]" }}{{ end }}
 {{- with .quota.consumeRate }}{{ $lines = include "[= prefix =].bytes" . | print "quota.consumer_byte_rate=" | append $lines }}{{ end }}

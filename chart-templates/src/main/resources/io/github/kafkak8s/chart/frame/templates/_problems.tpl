@@ -26,7 +26,7 @@ enabled: false works only in an umbrella chart. Here, Helm would still install e
 {{- end }}
 {{- $longest := [= longestName =] }}
 [% if longestName > longestWithTopics %]
-{{- if or .Values.topics .Values.rebalancing .Values.finalizedVersion[% if generatesCertificates %] true[% elif helm.isSwitch("tls.enabled") %] (include "[= prefix =].generatesCertificates" .)[% endif %] }}
+{{- if or .Values.topics .Values.rebalancing[% if helm.isValue("finalizedVersion") %] .Values.finalizedVersion[% endif %][% if generatesCertificates %] true[% elif helm.isSwitch("tls.enabled") %] (include "[= prefix =].generatesCertificates" .)[% endif %] }}
 {{- /* Names of Jobs are made of it, too. */}}
 {{- $longest = [= longestWithTopics =] }}
 {{- end }}
