@@ -72,9 +72,7 @@ class ValuesFileTest {
         assertThat(undocumented(values, ChartFolder.files(base).get("values.yaml")))
                 .isEmpty();
         assertThat(values).allSatisfy(value -> {
-            assertThat(readme).contains("| `" + value.path() + "` | ");
-            assertThat(readme.split(Pattern.quote("| `" + value.path() + "` | "), -1))
-                    .hasSize(2);
+            assertThat(readme).containsOnlyOnce("\n| `" + value.path() + "` | ");
             assertThat(value.doc()).endsWith(".");
             Object standard = value.lens().standard();
             assertThat(Yaml.write(at(file, value.path())))
