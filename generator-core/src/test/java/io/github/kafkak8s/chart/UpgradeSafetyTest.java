@@ -63,8 +63,9 @@ class UpgradeSafetyTest {
             }
             for (Object setting : FreshSettings.some(value, turn)) {
                 KafkaCluster changed = defaults.with(value, setting).cluster();
-                // Random users can share a Secret, which the chart refuses.
-                if (value.path().equals("users") && !Check.problems(changed).isEmpty()) {
+                // The chart refuses users that share a Secret, and a Service with the name of another.
+                if (Set.of("users", "service.name").contains(value.path())
+                        && !Check.problems(changed).isEmpty()) {
                     continue;
                 }
                 SortedMap<String, Object> after = immutable(name, changed);
