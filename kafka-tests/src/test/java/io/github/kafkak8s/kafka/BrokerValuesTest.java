@@ -59,7 +59,7 @@ class BrokerValuesTest {
             entry("transaction.state.log.", "there are fewer brokers than copies, or none may be down"));
 
     private static final Map<String, String> HARMFUL_BEFORE_4_2 = Map.of(
-            "between two commas", "Kafka passes over what is missing, and 4.2 does not start",
+            "an empty list item", "Kafka passes over what is missing, and 4.2 does not start",
             "group.consumer.assignors=", "Kafka takes none, and then has no such groups",
             "log.cleanup.policy=:", "with tiered storage, Kafka refuses topics without a policy, or fills the disks");
 
