@@ -63,7 +63,6 @@ class CertificateReloadTest {
 
         try (LocalCluster running =
                 LocalCluster.start(cluster, Files.createDirectories(folder.resolve("claims")), secrets)) {
-            assertThat(running.complaints()).isEmpty();
             KafkaNode broker = running.brokers().get(0);
             assertThat(serves(broker.address(INTERNAL), old)).isTrue();
             assertThat(serves(broker.address("PUBLIC"), fewer)).isFalse();

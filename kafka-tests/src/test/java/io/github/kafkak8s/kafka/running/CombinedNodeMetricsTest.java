@@ -60,7 +60,6 @@ class CombinedNodeMetricsTest {
         Layout layout = Layout.of(description);
         try (LocalCluster cluster =
                 LocalCluster.start(description, Files.createDirectories(folder.resolve("claims")))) {
-            assertThat(cluster.complaints()).isEmpty();
 
             List<String> series =
                     JmxExporter.collect(ConfigFiles.of(layout.brokers()).get("jmx-exporter.yaml"));

@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -69,7 +70,8 @@ class ControllerPluginsTest {
                 .version(KafkaVersion.of(KafkaJars.version()))
                 .coordination(KRaft.dedicated(1))
                 .brokers(Brokers.of(1).config(c -> config));
-        try (LocalCluster running = LocalCluster.start(cluster, Files.createDirectories(folder.resolve("claims")))) {
+        try (LocalCluster running = LocalCluster.tryToStart(
+                cluster, Files.createDirectories(folder.resolve("claims")), Map.of(), Patience.EXPECTED)) {
             return running.complaints();
         }
     }

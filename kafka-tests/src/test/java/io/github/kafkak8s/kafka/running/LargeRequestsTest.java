@@ -32,7 +32,6 @@ class LargeRequestsTest {
                         .version(KafkaVersion.of(KafkaJars.version()))
                         .brokers(Brokers.of(1).config(c -> c.set("num.partitions", "200"))),
                 Files.createDirectories(folder.resolve("claims")));
-        assertThat(cluster.complaints()).isEmpty();
     }
 
     @AfterAll

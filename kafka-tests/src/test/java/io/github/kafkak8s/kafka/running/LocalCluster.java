@@ -37,9 +37,10 @@ final class LocalCluster implements AutoCloseable {
     }
 
     /**
-     * Starts ZooKeeper, then all Kafka nodes at the same time, and waits until each node runs or has failed.
+     * Starts ZooKeeper, then all Kafka nodes at the same time, and waits until each node runs.
      *
      * @param claims a folder with a folder for each claim
+     * @throws IllegalStateException with the errors of the nodes that fail to start
      */
     static LocalCluster start(KafkaCluster description, Path claims) throws IOException, InterruptedException {
         return start(description, claims, Map.of());
@@ -52,11 +53,17 @@ final class LocalCluster implements AutoCloseable {
      */
     static LocalCluster start(KafkaCluster description, Path claims, Map<String, String> given)
             throws IOException, InterruptedException {
-        return start(description, claims, given, Patience.EXPECTED);
+        LocalCluster cluster = tryToStart(description, claims, given, Patience.EXPECTED);
+        List<String> complaints = cluster.complaints();
+        if (!complaints.isEmpty()) {
+            cluster.close();
+            throw new IllegalStateException(String.join("\n", complaints));
+        }
+        return cluster;
     }
 
     /** Starts the pods of a description that may fail to start. */
-    static LocalCluster start(KafkaCluster description, Path claims, Map<String, String> given, Patience patience)
+    static LocalCluster tryToStart(KafkaCluster description, Path claims, Map<String, String> given, Patience patience)
             throws IOException, InterruptedException {
         LocalCluster cluster = new LocalCluster(patience);
         LocalPorts ports = new LocalPorts();

@@ -1,11 +1,15 @@
 package io.github.kafkak8s.kafka.running;
 
 import java.io.IOException;
+import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.SocketException;
 import java.util.Map;
+import java.util.Queue;
 import java.util.Random;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -16,6 +20,12 @@ final class LocalPorts {
             Pattern.compile("([a-z0-9-]+)(?:\\.[a-z0-9-]+)+\\.svc\\.[a-z.]+:(\\d+)(?::(\\d+))?");
 
     private static final Pattern LISTENER = Pattern.compile("(?<=://):(\\d+)");
+
+    /**
+     * A TCP port stays unbound until its server starts, so another test JVM could choose it, too. To prevent that, each JVM holds the UDP
+     * port with the same number until it ends.
+     */
+    private static final Queue<DatagramSocket> RESERVATIONS = new ConcurrentLinkedQueue<>();
 
     private final Map<String, Integer> ports = new ConcurrentHashMap<>();
 
@@ -32,12 +42,21 @@ final class LocalPorts {
     }
 
     /** A free port below the ephemeral range, where an outgoing connection could take the port before the server does. */
-    private int free() {
+    private static int free() {
         return new Random()
                 .ints(10_000, 32_000)
-                .filter(port -> !ports.containsValue(port) && isFree(port))
+                .filter(port -> reserve(port) && isFree(port))
                 .findFirst()
                 .orElseThrow();
+    }
+
+    /** Returns false if this JVM or another one has already reserved the port. */
+    private static boolean reserve(int port) {
+        try {
+            return RESERVATIONS.add(new DatagramSocket(port, InetAddress.getLoopbackAddress()));
+        } catch (SocketException taken) {
+            return false;
+        }
     }
 
     private static boolean isFree(int port) {

@@ -208,9 +208,7 @@ class PasswordLoginTest {
     }
 
     private LocalCluster start(KafkaCluster cluster) throws IOException, InterruptedException {
-        LocalCluster running = LocalCluster.start(cluster, claims, given);
-        assertThat(running.complaints()).isEmpty();
-        return running;
+        return LocalCluster.start(cluster, claims, given);
     }
 
     /** Client properties without a login. */

@@ -30,7 +30,6 @@ class RebalancingTest {
                 .brokerPool("more", Brokers.of(3).firstNodeId(100));
         try (LocalCluster cluster =
                 LocalCluster.start(description, Files.createDirectories(folder.resolve("claims")))) {
-            assertThat(cluster.complaints()).isEmpty();
             String bootstrap = cluster.brokers().get(0).address();
             Provisioning described = new Provisioning(folder, bootstrap, URI.create("http://localhost:1"));
             Path file = described.file("rebalancing.properties", """
@@ -90,7 +89,6 @@ class RebalancingTest {
         try (LocalCluster cluster = LocalCluster.start(description, Files.createDirectories(folder.resolve("claims")));
                 PlacedReplicas replicas =
                         new PlacedReplicas(cluster.brokers().get(0).address())) {
-            assertThat(cluster.complaints()).isEmpty();
             replicas.create("orders", 4, 1);
             replicas.await(() -> replicas.exists("orders"));
             Provisioning described =

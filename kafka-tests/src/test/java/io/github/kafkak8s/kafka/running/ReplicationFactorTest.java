@@ -45,7 +45,6 @@ class ReplicationFactorTest {
                 .brokerPool("more", Brokers.of(2).firstNodeId(100));
         try (LocalCluster cluster =
                 LocalCluster.start(description, Files.createDirectories(folder.resolve("claims")))) {
-            assertThat(cluster.complaints()).isEmpty();
             String bootstrap = cluster.brokers().get(0).address();
             Provisioning described = new Provisioning(folder, bootstrap, URI.create("http://localhost:1"));
             described.with(

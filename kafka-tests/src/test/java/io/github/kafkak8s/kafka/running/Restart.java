@@ -42,7 +42,7 @@ final class Restart {
         Fate fate = Fate.STOPPED;
         for (int start = 0; start < (said.isEmpty() ? 1 : STARTS); start++) {
             try (LocalCluster cluster =
-                    LocalCluster.start(change.after(), copy, acceptedVoters(change.after()), patience)) {
+                    LocalCluster.tryToStart(change.after(), copy, acceptedVoters(change.after()), patience)) {
                 fate = fate(cluster, brokers, patience);
                 said.addAll(cluster.complaints());
             }
@@ -97,9 +97,6 @@ final class Restart {
 
     private static void fill(KafkaCluster before, Path claims) throws Exception {
         try (LocalCluster cluster = LocalCluster.start(before, claims)) {
-            if (!cluster.complaints().isEmpty()) {
-                throw new IllegalStateException(cluster.complaints().toString());
-            }
             new KafkaRecords(cluster.brokers().get(0).address(), Patience.EXPECTED)
                     .write(TOPIC, cluster.brokers().stream().map(KafkaNode::id).toList());
         }

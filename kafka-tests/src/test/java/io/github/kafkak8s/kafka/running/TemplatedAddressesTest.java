@@ -84,7 +84,6 @@ class TemplatedAddressesTest {
 
         try (LocalCluster running =
                 LocalCluster.start(cluster, Files.createDirectories(folder.resolve("claims")), secret)) {
-            assertThat(running.complaints()).isEmpty();
             List<KafkaNode> brokers = running.brokers();
             assertThat(brokers)
                     .map(broker -> broker.address("PUBLIC"))

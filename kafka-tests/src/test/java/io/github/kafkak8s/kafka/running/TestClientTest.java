@@ -36,7 +36,6 @@ class TestClientTest {
         try (LocalCluster cluster = LocalCluster.start(
                 Catalogue.SMALL.version(KafkaVersion.of(KafkaJars.version())),
                 Files.createDirectories(folder.resolve("claims")))) {
-            assertThat(cluster.complaints()).isEmpty();
             Properties settings = new Properties();
             settings.put("bootstrap.servers", cluster.brokers().get(0).address());
             try (Running producer = new Running(settings, client -> client.produce(Long.MAX_VALUE))) {

@@ -61,7 +61,6 @@ class TieredStorageTest {
             throws IOException, InterruptedException {
         Path claims = Files.createDirectories(folder.resolve("claims"));
         try (LocalCluster running = LocalCluster.start(cluster, claims, secret)) {
-            assertThat(running.complaints()).isEmpty();
             KafkaUser user = new KafkaUser(
                     login + "bootstrap.servers=" + running.brokers().get(0).address());
             user.createTopic("tiered", Map.of("remote.storage.enable", "true", "segment.bytes", "1048576"));

@@ -50,7 +50,6 @@ class TokenLoginTest {
                     SECRET + "tls.crt", certificate.chain(),
                     SECRET + "ca.crt", certificate.chain());
             try (LocalCluster running = LocalCluster.start(cluster, claims, secret)) {
-                assertThat(running.complaints()).isEmpty();
                 // The brokers allow only the URL that they need, but here the clients share the brokers' JVM.
                 assertThat(System.getProperty(ALLOWED_URLS)).isEqualTo(issuer.certs());
                 System.setProperty(ALLOWED_URLS, issuer.certs() + "," + issuer.token());

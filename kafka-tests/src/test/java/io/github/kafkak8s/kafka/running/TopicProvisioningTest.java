@@ -33,7 +33,6 @@ class TopicProvisioningTest {
         cluster = LocalCluster.start(
                 version.supportsZooKeeper() ? description.coordination(ZooKeeper.ensemble(1)) : description,
                 Files.createDirectories(folder.resolve("claims")));
-        assertThat(cluster.complaints()).isEmpty();
         bootstrap = cluster.brokers().get(0).address();
     }
 
