@@ -31,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class OperationsIT {
     private static final String NAMESPACE = "kafka-k8s-e2e-operations";
+    private static final String SIZE = ".spec.resources.requests.storage";
     private static final Pattern LOST_BROKER =
             Pattern.compile("kubectl .* delete pvc data-operations-broker-2 .*\n(kubectl .*\n)+");
 
@@ -76,10 +77,7 @@ class OperationsIT {
                         .brokers(
                                 brokers.storage(Storage.claim(Size.gibibytes(2)).grownFrom(Size.gibibytes(1)))));
 
-        assertThat(cluster.shell()
-                        .run("kubectl get pvc -n " + NAMESPACE
-                                + " data-operations-broker-1 -o 'jsonpath={.spec.resources.requests.storage}'"))
-                .isEqualTo("2Gi");
+        assertThat(claim(1, SIZE)).isEqualTo("2Gi");
     }
 
     @Test
@@ -89,8 +87,19 @@ class OperationsIT {
         String page = Generator.manifests(cluster.now()).get("OPERATIONS.md");
         Matcher commands = LOST_BROKER.matcher(page.replace("ORDINAL", "2"));
         assertThat(commands.find()).isTrue();
+        assertThat(commands.group()).containsSubsequence("delete pod operations-broker-2\n", "kubectl apply ");
+        String lost = claim(2, ".metadata.uid");
 
         cluster.during(records, () -> cluster.shell().run("cd deploy\n" + commands.group()));
+
+        assertThat(claim(2, ".metadata.uid")).isNotEqualTo(lost);
+        assertThat(claim(2, SIZE)).isEqualTo("2Gi");
+    }
+
+    private String claim(int ordinal, String field) {
+        return cluster.shell()
+                .run("kubectl get pvc -n %s data-operations-broker-%d -o 'jsonpath={%s}'"
+                        .formatted(NAMESPACE, ordinal, field));
     }
 
     @Test

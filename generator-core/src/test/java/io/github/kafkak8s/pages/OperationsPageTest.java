@@ -51,7 +51,9 @@ class OperationsPageTest {
     @Test
     void manifestsMakeTheirClaimsAgain() {
         assertThat(page(CLAIM.asManifests()))
-                .contains("wait pod shop-broker-ORDINAL --for=create --timeout=5m\nkubectl apply --server-side -k . ");
+                .containsSubsequence(
+                        "delete pod shop-broker-ORDINAL\n",
+                        "wait pod shop-broker-ORDINAL --for=create --timeout=5m\nkubectl apply --server-side -k . ");
     }
 
     /** Without its local volume, the pod gets no node, and its other claim is never bound. */
