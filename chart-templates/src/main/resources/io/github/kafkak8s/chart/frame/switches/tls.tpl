@@ -205,7 +205,7 @@ Anyone who can get a certificate from the cluster's CA can choose the brokers' s
 
 {{- /* Not empty if Jobs change topics, users, replicas or certificates. */}}
 {{- define "[= prefix =].hasJobs" -}}
-{{- if or .Values.topics .Values.rebalancing .Values.finalizedVersion (include "[= prefix =].logins" . | fromJsonArray) (include "[= prefix =].generatesCertificates" .) }}true{{ end }}
+{{- if or .Values.topics .Values.rebalancing[% if helm.isValue("finalizedVersion") %] .Values.finalizedVersion[% endif %] (include "[= prefix =].logins" . | fromJsonArray) (include "[= prefix =].generatesCertificates" .) }}true{{ end }}
 {{- end }}
 
 {{- /* A file of properties for each user, by its name, as JSON. */}}
@@ -407,7 +407,7 @@ Warning: plainUsers.names: {{ . }} can log in, but gets no ACLs from this chart.
 {{- end }}
 {{- end }}
 {{- if and .removedUsers .Values.tls.enabled }}
-{{- if or .Values.topics .Values.finalizedVersion (include "[= prefix =].logins" . | fromJsonArray) }}
+{{- if or .Values.topics[% if helm.isValue("finalizedVersion") %] .Values.finalizedVersion[% endif %] (include "[= prefix =].logins" . | fromJsonArray) }}
 
 This upgrade deletes these users, so their clients can no longer log in: {{ join ", " .removedUsers }}
 {{- else }}
