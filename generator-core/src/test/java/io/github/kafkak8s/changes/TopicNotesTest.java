@@ -48,7 +48,8 @@ class TopicNotesTest {
 
         assertThat(changes(forever, CLUSTER.topics(ORDERS)).remedies())
                 .contains("topics[orders]: without its own retention.ms, the topic could lose records, so the"
-                        + " Job will keep -1, and fail. Set the value that you want.");
+                        + " Job will keep -1, and fail. Set the value that you want in this update, because later"
+                        + " plans compare only with the default.");
         assertThat(changes(CLUSTER.topics(ORDERS.config("retention.ms", "60000")), CLUSTER.topics(ORDERS))
                         .remedies())
                 .noneMatch(remedy -> remedy.contains("will keep"));
@@ -66,10 +67,22 @@ class TopicNotesTest {
                 .noneMatch(remedy -> remedy.contains("will keep"));
         assertThat(changes(month.topics(ORDERS.retention(Duration.ofDays(14))), CLUSTER.topics(ORDERS))
                         .remedies())
-                .anyMatch(remedy -> remedy.contains("will keep"));
+                .anyMatch(remedy -> remedy.contains("lose records as soon as the brokers have their new default"))
+                .noneMatch(remedy -> remedy.contains("will keep"));
         assertThat(changes(compact.topics(deleting.config("retention.ms", "-1")), compact.topics(deleting))
                         .remedies())
                 .anyMatch(remedy -> remedy.contains("will keep -1"));
+    }
+
+    @Test
+    void aShorterCompactionLagDeletesHistory() {
+        Topic compacted = ORDERS.cleanupPolicy(CleanupPolicy.COMPACT);
+        KafkaCluster month = CLUSTER.topics(compacted.config("min.compaction.lag.ms", "2592000000"));
+
+        assertThat(notes(month, CLUSTER.topics(compacted)))
+                .containsExactly("topics[orders]: with the new min.compaction.lag.ms, compaction deletes the older"
+                        + " records of a key sooner.");
+        assertThat(notes(CLUSTER.topics(compacted), month)).isEmpty();
     }
 
     @Test

@@ -125,6 +125,9 @@ class NotesWarningsTest {
             topics: [{name: r}]                     | topic r: without remote.storage.enable, the Job will fail.
             topics: [{name: k, config: {cleanup.policy: compact}}] | topic k: retention.ms falls from unlimited to 604800000. This could delete
             topics: [{name: b, config: {cleanup.policy: delete}}] |
+            topics: [{name: e, config: {cleanup.policy: delete}}] | topic e: cleanup.policy changes to delete. Kafka then deletes
+            topics: [{name: k, config: {cleanup.policy: "", retention.ms: -1}}] |
+            topics: [{name: lag}]                   | topic lag: min.compaction.lag.ms falls from 60000 to 0.
             topics: [{name: b, partitions: 2}]      | topic b: partitions falls from 3 to 2.
             topics: [{name: b, config: {max.message.bytes: 2000}}] | topic b: max.message.bytes falls from 1048588 to 2000.
             topics: [{name: b, partitions: 4}, {name: c, config: {retention.ms: 60000}}] |
@@ -138,6 +141,8 @@ class NotesWarningsTest {
                 .topics(
                         Topic.named("r").config("remote.storage.enable", "true"),
                         Topic.named("k").config("cleanup.policy", "compact").config("retention.ms", "-1"),
+                        Topic.named("e").config("cleanup.policy", ""),
+                        Topic.named("lag").config("min.compaction.lag.ms", "60000"),
                         Topic.named("a").partitions(6).config("retention.ms", "-1"),
                         Topic.named("b").partitions(3));
         String notes = notes(
@@ -149,6 +154,19 @@ class NotesWarningsTest {
                 .hasSize(warning == null ? 1 : 2)
                 .last()
                 .matches(last -> warning == null || last.startsWith(warning));
+    }
+
+    @Test
+    void theJobDoesNotKeepARetentionThatTheOldDefaultCovers() throws IOException {
+        KafkaCluster running =
+                ChartBases.all().get(READY).topics(Topic.named("a").config("retention.ms", "604800000"));
+
+        assertThat(notes(
+                        KnownObjects.in(
+                                ChartFolder.files(READY),
+                                ClusterResources.of(running).objects()),
+                        "{config: {log.retention.hours: 24}, topics: [{name: a}]}"))
+                .contains("topic a: retention.ms falls from 604800000 to 86400000. Kafka then deletes");
     }
 
     @Test

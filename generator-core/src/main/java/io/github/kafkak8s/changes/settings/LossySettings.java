@@ -13,6 +13,7 @@ import java.util.Map;
 final class LossySettings {
     private static final String POLICY = "log.cleanup.policy";
     private static final String SIZE = "log.retention.bytes";
+    private static final String LAG = "log.cleaner.min.compaction.lag.ms";
     private static final String UNCLEAN = "unclean.leader.election.enable";
     private static final String OFFSETS = "offsets.retention.minutes";
     private static final String SOON = " soon after the restart";
@@ -79,6 +80,10 @@ final class LossySettings {
                             + ", records past the retention limit are deleted, even the newest record of a key",
                     "",
                     "cleanup policy"));
+        }
+        if (isLess(number(now, LAG, 0), number(old, LAG, 0))) {
+            effects.add(new Loss(
+                    "with the new " + LAG + ", compaction deletes the older records of a key sooner", "", "setting"));
         }
         if (isTrue(now, UNCLEAN) && !isTrue(old, UNCLEAN)) {
             effects.add(new Loss(

@@ -4,6 +4,7 @@ import io.github.kafkak8s.changes.finding.Effect;
 import io.github.kafkak8s.changes.finding.Findings;
 import io.github.kafkak8s.changes.running.RunningCluster;
 import io.github.kafkak8s.changes.running.RunningSet;
+import io.github.kafkak8s.check.settings.TopicKeys;
 import io.github.kafkak8s.layout.Login;
 import io.github.kafkak8s.yaml.Part;
 import java.util.ArrayList;
@@ -141,12 +142,20 @@ public final class TopicChanges {
                 continue;
             }
             String change = path + ": without its own " + key + ", the topic could lose records";
-            if (keepsMore(key, value, next)) {
+            boolean isKept = keepsMore(key, value, brokers);
+            boolean losesLater = keepsMore(key, value, next);
+            if (isKept && losesLater) {
                 applied.put(key, value);
                 findings.first(
                         Effect.ONE_WAY,
-                        change + ", so the Job will keep " + value + ", and fail. Set the value that you want.");
-            } else if (keepsMore(key, value, brokers)) {
+                        change + ", so the Job will keep " + (value.isEmpty() ? "the empty value" : value)
+                                + ", and fail. Set the value that you want in this update, because later plans"
+                                + " compare only with the default.");
+            } else if (losesLater) {
+                findings.first(
+                        Effect.ONE_WAY,
+                        change + " as soon as the brokers have their new default. To keep them, restore the setting.");
+            } else if (isKept) {
                 applied.put(key, value);
                 findings.first(
                         Effect.DYNAMIC,
@@ -156,7 +165,7 @@ public final class TopicChanges {
         }
         LossySettings.effects(effective(brokers, old), effective(brokers, applied))
                 .forEach(effect -> findings.note(
-                        Effect.ONE_WAY, path + ": " + effect.says().replaceFirst(" log\\.", " ") + "."));
+                        Effect.ONE_WAY, path + ": " + effect.says().replaceFirst(" log\\.(cleaner\\.)?", " ") + "."));
     }
 
     private static boolean keepsMore(String key, String value, Map<String, String> brokers) {
@@ -185,7 +194,7 @@ public final class TopicChanges {
     /** As keys of brokers, which hold where the topic says nothing. */
     private static Map<String, String> effective(Map<String, String> brokers, Map<String, String> topic) {
         Map<String, String> settings = new HashMap<>(brokers);
-        topic.forEach((key, value) -> settings.put(key.startsWith("unclean.") ? key : "log." + key, value));
+        topic.forEach((key, value) -> settings.put(TopicKeys.brokerKey(key).orElse(key), value));
         return settings;
     }
 

@@ -17,6 +17,10 @@ final class FrameLosses {
                     "retention.bytes",
                     "Kafka then deletes the oldest records of larger partitions."),
             new Limit(
+                    "log.cleaner.min.compaction.lag.ms",
+                    "min.compaction.lag.ms",
+                    "Compaction then deletes the older records of a key sooner."),
+            new Limit(
                     "offsets.retention.minutes",
                     "",
                     "Consumer groups without members then lose their offsets sooner."));
