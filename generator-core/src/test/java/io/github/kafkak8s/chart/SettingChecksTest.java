@@ -88,6 +88,16 @@ class SettingChecksTest {
     }
 
     @Test
+    void aDiskShareIsTheTotalRetention() throws IOException {
+        refuses(
+                "kraft-production",
+                "{config: {remote.log.storage.system.enable: true, remote.log.storage.manager.class.name: a.B}, topics:"
+                        + " [{name: a, partitions: 30, diskShare: 1, config: {remote.storage.enable: true,"
+                        + " local.retention.bytes: 5000000000}}]}",
+                "topics[a].config.local.retention.bytes: 5000000000 exceeds the total retention");
+    }
+
+    @Test
     void controllersHaveNoPluginsOfBrokers() throws IOException {
         String plugins = "{env: {CLASSPATH: /opt/plugins/*}, config: {%s: com.example.Plugin}%s}";
 

@@ -38,6 +38,9 @@ final class TopicSettingRules {
         this.keys = BrokerKeys.of(layout.cluster().version());
         this.settings = new HashMap<>(EffectiveConfig.settings(layout.brokers()));
         topic.config().forEach((key, value) -> settings.put(ofBrokers(key), value));
+        // A diskShare sets the topic's size limit.
+        Optional.ofNullable(TopicFiles.ofShare(layout, topic).get(TopicFiles.SHARED))
+                .ifPresent(bytes -> settings.put(ofBrokers(TopicFiles.SHARED), bytes));
     }
 
     static void check(Layout layout, Problems problems, Topic topic) {
@@ -125,7 +128,7 @@ final class TopicSettingRules {
     private void onDisks(String key, String ofAll, Optional<BigDecimal> most) {
         Optional<BigDecimal> kept = keys.number(settings, ofBrokers(key));
         boolean isOwn = topic.config().containsKey(key);
-        if ((isOwn || topic.config().containsKey(ofAll))
+        if ((isOwn || TopicFiles.config(layout, topic).containsKey(ofAll))
                 && kept.isPresent()
                 && most.isPresent()
                 && TieredStorageRules.isMore(kept.get(), most.get())) {

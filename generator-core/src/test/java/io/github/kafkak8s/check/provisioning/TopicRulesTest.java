@@ -157,6 +157,11 @@ class TopicRulesTest {
                         "topics[orders].config[local.retention.bytes]: the local retention"
                                 + " (local.retention.bytes=-1) exceeds the total retention (retention.bytes=21474836480), so"
                                 + " Kafka would reject the topic. Set the topic's local.retention.bytes to at most 21474836480."),
+                arguments(
+                        tiered(ORDERS.partitions(3).diskShare(40).config("local.retention.bytes", "5000000000")),
+                        "topics[orders].config[local.retention.bytes]: the local retention"
+                                + " (local.retention.bytes=5000000000) exceeds the total retention (retention.bytes=1073741820), so"
+                                + " Kafka would reject the topic. Set the topic's local.retention.bytes to at most 1073741820."),
                 arguments(tiered(ORDERS.config("local.retention.ms", "-2").retention(Duration.ofHours(1))), ""),
                 arguments(tiered(ORDERS.config("local.retention.ms", "-1").config("retention.ms", "-1")), ""),
                 arguments(

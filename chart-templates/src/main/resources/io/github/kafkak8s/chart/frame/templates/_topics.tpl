@@ -10,6 +10,22 @@
 {{- toJson $texts }}
 {{- end }}
 
+{{- /* The settings of a topic, including those from its diskShare, as JSON. Arguments: the root, the topic. */}}
+{{- define "[= prefix =].topicConfig" -}}
+{{- with last . }}
+{{- $config := include "[= prefix =].texts" .config | fromJson }}
+[% if disk %]
+{{- if .diskShare }}
+{{- $most := include "[= prefix =].most" $ | int64 }}
+{{- $segment := get $config "segment.bytes" | default (div $most 4 | max 1048576 | min 1073741824) | int64 }}
+{{- $_ := set $config "segment.bytes" (toString $segment) }}
+{{- $_ := sub $most $segment | max 1 | toString | set $config "retention.bytes" }}
+{{- end }}
+[% endif %]
+{{- toJson $config }}
+{{- end }}
+{{- end }}
+
 {{- /* A file of properties for each topic, by its name, as JSON. */}}
 {{- define "[= prefix =].topics" -}}
 {{- $root := . }}
@@ -23,16 +39,7 @@
 {{- with .replicationFactor }}
 {{- $text = printf "%sreplication.factor=%d\n" $text (int64 .) }}
 {{- end }}
-{{- $config := include "[= prefix =].texts" .config | fromJson }}
-[% if disk %]
-{{- if .diskShare }}
-{{- $most := include "[= prefix =].most" (list $root .) | int64 }}
-{{- $segment := get $config "segment.bytes" | default (div $most 4 | max 1048576 | min 1073741824) | int64 }}
-{{- $_ := set $config "segment.bytes" (toString $segment) }}
-{{- $_ := sub $most $segment | max 1 | toString | set $config "retention.bytes" }}
-{{- end }}
-[% endif %]
-{{- range $key, $value := $config }}
+{{- range $key, $value := include "[= prefix =].topicConfig" (list $root .) | fromJson }}
 {{- $text = printf "%s%s=%s\n" $text $key $value }}
 {{- end }}
 {{- end }}
@@ -182,6 +189,7 @@
 {{- else if contains "compact" $policy }}
 {{ $path }}.config.remote.storage.enable: Kafka rejects remote storage for compacted topics. Remove the setting
 {{- else }}
+{{- $config := include "[= prefix =].topicConfig" (list $root .) | fromJson }}
 {{- range $pair := list (list "local.retention.bytes" "retention.bytes" (get $brokers "log.retention.bytes")) (list "local.retention.ms" "retention.ms" (include "[= prefix =].retentionMillis" $brokers)) }}
 {{- $key := first $pair }}
 {{- $ofAll := index $pair 1 }}
