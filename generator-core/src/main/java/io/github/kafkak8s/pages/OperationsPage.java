@@ -11,6 +11,7 @@ import io.github.kafkak8s.layout.TlsSecret;
 import io.github.kafkak8s.model.storage.Claim;
 import io.github.kafkak8s.model.storage.ClaimRetention;
 import io.github.kafkak8s.model.storage.EmptyDir;
+import io.github.kafkak8s.model.storage.LocalVolumes;
 import io.github.kafkak8s.scripts.SyncScripts;
 import io.github.kafkak8s.text.TextFile;
 import java.util.ArrayList;
@@ -75,7 +76,13 @@ public final class OperationsPage {
 
     private void lostDisks() {
         Predicate<PodSet> replicated = podSet -> podSet.group().count() > 1;
-        page.when("REPLICATED", layout.podSets().stream().anyMatch(replicated))
+        List<List<DataVolume>> disks =
+                layout.podSets().stream().filter(replicated).map(DataVolume::of).toList();
+        page.when("REPLICATED", !disks.isEmpty())
+                .when("SEVERAL_DISKS", disks.stream().anyMatch(ofPod -> ofPod.size() > 1))
+                .when(
+                        "LOCAL_VOLUMES",
+                        disks.stream().flatMap(List::stream).anyMatch(disk -> disk.volume() instanceof LocalVolumes))
                 .when("REPLICATED_QUORUM", layout.podSets().stream().anyMatch(podSet -> podSet.voters() > 1))
                 .when("SINGLE_VOTER", layout.brokers().voters() == 1)
                 .with("QUORUMS", each(PodSet::isQuorum, podSet -> "`" + podSet.name() + "`", " or "))

@@ -56,6 +56,13 @@ class OperationsPageTest {
                         "wait pod shop-broker-ORDINAL --for=create --timeout=5m\nkubectl apply --server-side -k . ");
     }
 
+    @Test
+    void warnsBeforeHealthyDisksAreReplaced() {
+        assertThat(page(Storage.jbod(CLAIM, CLAIM)))
+                .containsSubsequence("including healthy ones", "delete pvc data-1-shop-broker-ORDINAL");
+        assertThat(page(CLAIM)).doesNotContain("including healthy ones", "LocalVolume");
+    }
+
     /** Without its local volume, the pod gets no node, and its other claim is never bound. */
     @Test
     void aLocalVolumeIsRecreatedBeforeAClaimGrows() {
@@ -65,6 +72,7 @@ class OperationsPageTest {
 
         assertThat(page(Storage.jbod(Storage.local(Size.gibibytes(20), disks), CLAIM.grownFrom(Size.gibibytes(10)))))
                 .containsSubsequence(
+                        "give its `LocalVolume` another node",
                         "delete pod shop-broker-ORDINAL\nkubectl wait pv ",
                         "-ORDINAL --for=delete --timeout=5m\nkubectl apply --server-side -k . ",
                         "Ignore a conflict",
