@@ -9,6 +9,19 @@
 {{- toJson $texts }}
 {{- end }}
 
+{{- define "kafka-k8s.kafka.topicConfig" -}}
+{{- with last . }}
+{{- $config := include "kafka-k8s.kafka.texts" .config | mustFromJson }}
+{{- if .diskShare }}
+{{- $most := include "kafka-k8s.kafka.most" $ | int64 }}
+{{- $segment := get $config "segment.bytes" | default (div $most 4 | max 1048576 | min 1073741824) | int64 }}
+{{- $_ := set $config "segment.bytes" (toString $segment) }}
+{{- $_ := sub $most $segment | max 1 | toString | set $config "retention.bytes" }}
+{{- end }}
+{{- toJson $config }}
+{{- end }}
+{{- end }}
+
 {{- define "kafka-k8s.kafka.topics" -}}
 {{- $root := . }}
 {{- $files := dict }}
@@ -21,14 +34,7 @@
 {{- with .replicationFactor }}
 {{- $text = printf "%sreplication.factor=%d\n" $text (int64 .) }}
 {{- end }}
-{{- $config := include "kafka-k8s.kafka.texts" .config | mustFromJson }}
-{{- if .diskShare }}
-{{- $most := include "kafka-k8s.kafka.most" (list $root .) | int64 }}
-{{- $segment := get $config "segment.bytes" | default (div $most 4 | max 1048576 | min 1073741824) | int64 }}
-{{- $_ := set $config "segment.bytes" (toString $segment) }}
-{{- $_ := sub $most $segment | max 1 | toString | set $config "retention.bytes" }}
-{{- end }}
-{{- range $key, $value := $config }}
+{{- range $key, $value := include "kafka-k8s.kafka.topicConfig" (list $root .) | mustFromJson }}
 {{- $text = printf "%s%s=%s\n" $text $key $value }}
 {{- end }}
 {{- end }}
@@ -157,6 +163,7 @@
 {{- else if contains "compact" $policy }}
 {{ $path }}.config.remote.storage.enable: Kafka rejects remote storage for compacted topics. Remove the setting
 {{- else }}
+{{- $config := include "kafka-k8s.kafka.topicConfig" (list $root .) | mustFromJson }}
 {{- range $pair := list (list "local.retention.bytes" "retention.bytes" (get $brokers "log.retention.bytes")) (list "local.retention.ms" "retention.ms" (include "kafka-k8s.kafka.retentionMillis" $brokers)) }}
 {{- $key := first $pair }}
 {{- $ofAll := index $pair 1 }}

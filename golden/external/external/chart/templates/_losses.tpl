@@ -3,6 +3,7 @@
 {{- $limits := list
   (list "log.retention.ms" "retention.ms" "" "" "Kafka then deletes older records.")
   (list "log.retention.bytes" "retention.bytes" "-1" "" "Kafka then deletes the oldest records of larger partitions.")
+  (list "log.cleaner.min.compaction.lag.ms" "min.compaction.lag.ms" "0" "" "Compaction then deletes the older records of a key sooner.")
   (list "offsets.retention.minutes" "" "10080" "" "Consumer groups without members then lose their offsets sooner.")
   (list "log.cleaner.delete.retention.ms" "delete.retention.ms" "86400000" "" "Slow consumers of compacted topics can then miss deletions.")
   (list "max.connections" "" "2147483647" "" "Clients beyond this limit cannot connect.")
@@ -21,7 +22,7 @@
 {{- $settings := include "kafka-k8s.external.properties" .files | mustFromJson }}
 {{- if or (contains "broker" (get $settings "process.roles")) (and (hasKey $settings "zookeeper.connect") (not (hasKey $settings "process.roles"))) }}
 {{- $_ := include "kafka-k8s.external.retentionMillis" $settings | set $settings "log.retention.ms" }}
-{{- range $limits }}{{ $_ := get $settings (first .) | default (index . 2) | set $settings (first .) }}{{ end }}
+{{- range $limits }}{{ $_ := dig (first .) (index . 2) $settings | set $settings (first .) }}{{ end }}
 {{- $both = append $both $settings }}
 {{- end }}
 {{- end }}
@@ -47,16 +48,20 @@ Warning: a Job deletes the topic {{ $topic }} and all its records, if it exists.
 {{- if and (get $was "remote.storage.enable" | lower | eq "true") (get $is "remote.storage.enable" | lower | ne "true") }}
 Warning: topic {{ $topic }}: without remote.storage.enable, {{ get $is "remote.log.delete.on.disable" | lower | eq "true" | ternary "Kafka deletes the records that are only in remote storage" "the Job will fail. To delete the records in remote storage, set remote.log.delete.on.disable" }}.
 {{- end }}
-{{- $expires := get $is "cleanup.policy" | default (get (last $brokers) "log.cleanup.policy") | contains "delete" }}
+{{- $expires := dig "cleanup.policy" (get (last $brokers) "log.cleanup.policy") $is | contains "delete" }}
 {{- range $limits }}
 {{- $key := index . 1 }}
+{{- if and $key (or (hasKey $was $key) (hasKey $is $key)) }}
 {{- $isRetention := hasPrefix "retention." $key }}
-{{- $isKept := and (not (hasKey $is $key)) (or $isRetention (eq $key "cleanup.policy")) }}
-{{- if and (or (hasKey $was $key) (hasKey $is $key)) (or $isKept $expires (not $isRetention)) }}
-{{- $effect := ternary "This could delete records, so the Job will keep the old value, and fail. Set the value that you want." (last .) $isKept }}
-{{- $from := get $was $key | default (get (first $brokers) (first .)) }}
-{{- $to := get $is $key | default (get (last $brokers) (first .)) }}
-{{- include "kafka-k8s.external.loss" (list (print "topic " $topic) $key $from $to (index . 3) $effect) }}
+{{- $default := get (first $brokers) (first .) }}
+{{- $from := dig $key $default $was }}
+{{- $to := dig $key (get (last $brokers) (first .)) $is }}
+{{- $change := list (print "topic " $topic) $key $from $to (index . 3) }}
+{{- if and (not (hasKey $is $key)) (or $isRetention (eq $key "cleanup.policy")) (include "kafka-k8s.external.loss" (list "" $key $from $default (index . 3) "")) }}
+{{- printf "This could delete records, so the Job will keep %q, and fail. Restore that value before you change it, because later upgrades compare only with the default." $from | append $change | include "kafka-k8s.external.loss" }}
+{{- else if or $expires (not $isRetention) }}
+{{- last . | append $change | include "kafka-k8s.external.loss" }}
+{{- end }}
 {{- end }}
 {{- end }}
 {{- end }}
