@@ -590,6 +590,8 @@
       </activation>
       <properties>
         <excludedGroups />
+        <!-- These JVMs run for an hour or more, so the optimizing compiler pays off. -->
+        <argLine>-XX:+UseSerialGC -Xmn512m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</argLine>
         <errorprone.excluded>target/generated-(test-)?sources|samples</errorprone.excluded>
       </properties>
       <build>
