@@ -56,8 +56,9 @@ final class LocalCluster implements AutoCloseable {
         LocalCluster cluster = tryToStart(description, claims, given, Patience.EXPECTED);
         List<String> complaints = cluster.complaints();
         if (!complaints.isEmpty()) {
-            cluster.close();
-            throw new IllegalStateException(String.join("\n", complaints));
+            try (cluster) {
+                throw new IllegalStateException(String.join("\n", complaints));
+            }
         }
         return cluster;
     }
