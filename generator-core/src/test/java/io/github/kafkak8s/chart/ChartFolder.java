@@ -76,7 +76,9 @@ final class ChartFolder {
     /** A chart that renders nothing, and in which Helm's own validator checks the rules. */
     ChartFolder onlySchema() throws IOException {
         Map<String, String> files = new TreeMap<>(written);
-        files.keySet().removeIf(name -> name.startsWith("templates/"));
+        files.keySet().removeIf(name -> name.startsWith("templates/") || name.startsWith("charts/"));
+        // Helm would add a section for each subchart to the values.
+        files.put("Chart.yaml", "{apiVersion: v2, name: only-schema, version: 1.0.0}");
         files.put("templates/empty.yaml", "");
         files.put("values.schema.json", files.get(RulesFile.NAME));
         return new ChartFolder(files, chart.resolveSibling("only-schema"));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.kafkak8s.chart.discovery.Probes;
 import io.github.kafkak8s.chart.switches.OfferedValues;
 import io.github.kafkak8s.chart.values.ChartValue;
+import io.github.kafkak8s.chart.values.ChartValues;
 import io.github.kafkak8s.golden.Samples;
 import io.github.kafkak8s.model.Brokers;
 import io.github.kafkak8s.model.KRaft;
@@ -42,6 +43,7 @@ class MoreProbesTest {
 
         SortedMap<String, String> templates =
                 ChartTemplates.of(cluster, OfferedValues.of(cluster), ClusterResources::of, new Probes.Start(55, 14));
+        templates.replaceAll((file, text) -> StrictFunctions.in(text, ChartValues.prefix(cluster)));
 
         SortedMap<String, String> published = new TreeMap<>();
         for (String file : templates.keySet()) {

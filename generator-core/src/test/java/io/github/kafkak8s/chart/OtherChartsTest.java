@@ -31,7 +31,7 @@ class OtherChartsTest {
     private static final Pattern PATH = Pattern.compile("(?<![\\w.{-])[a-z]+([A-Z]\\w*|\\.[a-z]\\w*)(\\.[a-z]\\w*)*");
 
     private static final Set<String> NO_VALUES =
-            Set.of("values.yaml", "tls.crt", "tls.key", "ca.crt", "replicationFactor");
+            Set.of("values.yaml", "tls.crt", "tls.key", "ca.crt", "replicationFactor", "whenUnsatisfiable");
 
     @TempDir
     Path folder;
