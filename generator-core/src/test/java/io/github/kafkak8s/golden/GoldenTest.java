@@ -2,7 +2,9 @@ package io.github.kafkak8s.golden;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.kafkak8s.Generator;
 import io.github.kafkak8s.model.KafkaCluster;
+import io.github.kafkak8s.model.KafkaClusterDefinition;
 import io.github.kafkak8s.output.UnifiedDiff;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -44,6 +46,17 @@ class GoldenTest {
         String diff = UnifiedDiff.of(read(golden), rendered);
 
         assertThat(diff).as("from %s to its rendering. %s", golden, HOW).isEmpty();
+    }
+
+    @ParameterizedTest
+    @MethodSource("io.github.kafkak8s.golden.Samples#environments")
+    void everyEnvironmentRenders(KafkaClusterDefinition environment) {
+        KafkaCluster cluster = environment.define();
+
+        assertThat(String.join("", Generator.manifests(cluster).values()))
+                .contains(cluster.provisioning().topics().stream()
+                        .map(topic -> topic.name() + ":")
+                        .toList());
     }
 
     private static SortedMap<String, String> render(Map.Entry<String, KafkaCluster> sample) {

@@ -89,6 +89,11 @@ public final class Samples {
         return clusters;
     }
 
+    /** The definitions of the samples that have several environments. A golden has the manifests of only one environment. */
+    static List<KafkaClusterDefinition> environments() {
+        return ENVIRONMENTS.values().stream().flatMap(List::stream).toList();
+    }
+
     /** A folder into which the plugin would write a sample. */
     static OutputFolder output(String sample, Path folder) {
         Origin origin = new Origin(
