@@ -1,6 +1,9 @@
 package io.github.kafkak8s.chart.discovery;
 
+import io.github.kafkak8s.chart.template.Condition;
+import io.github.kafkak8s.chart.template.TemplateNode.Member;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -39,19 +42,36 @@ final class Alignment {
         return isOrdered(union, sequences) ? union : sorted(union, distinct);
     }
 
-    /** The keys in an order that no sequence contradicts; those of a contradiction stay as they are. */
+    /**
+     * The members in the order of the sequences. Members that no sequence has together follow the text of their guards, so that their
+     * order does not depend on which probe came first.
+     *
+     * @param members by their keys
+     */
+    static List<Member> inOrder(Map<String, Member> members, List<List<String>> sequences) {
+        List<String> keys = new ArrayList<>(members.keySet());
+        keys.sort(Comparator.comparing(
+                key -> members.get(key).guard().map(Condition::helm).orElse("")));
+        return sorted(keys, new HashSet<>(sequences)).stream().map(members::get).toList();
+    }
+
+    /** The keys in an order that no sequence contradicts. Where the sequences leave a choice or disagree, the given order decides. */
     private static <K> List<K> sorted(List<K> keys, Set<List<K>> sequences) {
-        List<List<K>> left = new ArrayList<>();
-        sequences.forEach(sequence -> left.add(new ArrayList<>(sequence)));
-        List<K> open = new ArrayList<>(keys);
+        Map<K, Set<K>> predecessors = new HashMap<>();
+        keys.forEach(key -> predecessors.put(key, new HashSet<>()));
+        for (List<K> sequence : sequences) {
+            for (int i = 1; i < sequence.size(); i++) {
+                predecessors.get(sequence.get(i)).add(sequence.get(i - 1));
+            }
+        }
+        Set<K> open = new LinkedHashSet<>(keys);
         List<K> sorted = new ArrayList<>();
         while (!open.isEmpty()) {
             K next = open.stream()
-                    .filter(key -> left.stream().allMatch(sequence -> sequence.indexOf(key) <= 0))
+                    .filter(key -> Collections.disjoint(open, predecessors.get(key)))
                     .findFirst()
-                    .orElse(open.get(0));
+                    .orElse(open.iterator().next());
             open.remove(next);
-            left.forEach(sequence -> sequence.remove(next));
             sorted.add(next);
         }
         return sorted;

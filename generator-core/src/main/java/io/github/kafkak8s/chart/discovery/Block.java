@@ -15,6 +15,9 @@ import java.util.Optional;
  * @param starts how many other items precede the elements
  */
 record Block(Expression expression, List<List<Object>> items, List<List<Object>> others, List<Integer> starts) {
+    /** Stands for all elements. No other item has this identity, because Kubernetes objects contain no NUL. */
+    static final String IDENTITY = "\0";
+
     /** Empty unless each sequence contains what the expression yields there. */
     static Optional<Block> find(Scope scope, Expression expression, List<List<Object>> sequences) {
         if (expression.type() != Type.TREES && expression.type() != Type.LIST) {
@@ -39,22 +42,19 @@ record Block(Expression expression, List<List<Object>> items, List<List<Object>>
     }
 
     /**
-     * The block's index among the other items of all sequences. Empty if no index fits each sequence.
+     * The identities of each sequence, with {@link #IDENTITY} where the sequence has elements of the block.
      *
      * @param names the identities of the other items
      */
-    Optional<Integer> position(List<List<String>> names) {
-        List<String> union = Alignment.union(names);
-        int first = 0;
-        int last = union.size();
+    List<List<String>> among(List<List<String>> names) {
+        List<List<String>> all = new ArrayList<>();
         for (int i = 0; i < names.size(); i++) {
-            int start = starts.get(i);
+            List<String> own = new ArrayList<>(names.get(i));
             if (!items.get(i).isEmpty()) {
-                List<String> own = names.get(i);
-                first = start == 0 ? first : Math.max(first, union.indexOf(own.get(start - 1)) + 1);
-                last = start == own.size() ? last : Math.min(last, union.indexOf(own.get(start)));
+                own.add(starts.get(i), IDENTITY);
             }
+            all.add(own);
         }
-        return first <= last ? Optional.of(first) : Optional.empty();
+        return all;
     }
 }

@@ -170,10 +170,12 @@ final class Explainer {
                 new MergedMaps(scope, maps).take(expression -> Leaves.refuseRival(scope, expression, false, path));
         List<List<String>> keys =
                 maps.stream().map(map -> List.copyOf(map.keySet())).toList();
+        Map<String, Member> entries = new LinkedHashMap<>();
         Unexplained.each(Alignment.union(keys).stream(), key -> {
             Object[] children = maps.stream().map(map -> map.get(key)).toArray();
-            members.add(member(scope, children, key, path + "." + key));
+            entries.put(key, member(scope, children, key, path + "." + key));
         });
+        members.addAll(Alignment.inOrder(entries, keys));
         members.addAll(last);
         return members;
     }

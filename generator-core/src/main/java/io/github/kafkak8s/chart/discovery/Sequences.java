@@ -149,16 +149,18 @@ final class Sequences {
     private List<Member> around(Block block) {
         Leaves.refuseRival(scope, block.expression(), false, path);
         List<List<String>> names = byContent(block.others());
-        List<Member> members = new ArrayList<>(aligned(block.others(), names));
+        Map<String, Member> members = members(block.others(), names);
+        List<List<String>> places = block.among(names);
+        if (hasOrder && !Alignment.isOrdered(Alignment.union(places), places)) {
+            throw new Unexplained(List.of(path + " has " + block.expression() + " in different places"));
+        }
         List<List<Object>> none = Collections.nCopies(names.size(), List.of());
-        members.add(
-                block.position(names)
-                        .orElseThrow(() ->
-                                new Unexplained(List.of(path + " has " + block.expression() + " in different places"))),
+        members.put(
+                Block.IDENTITY,
                 block.expression().type() == Type.TREES
                         ? new TemplateNode.Verbatim(block.expression())
                         : repeated(block.expression(), block.items(), none));
-        return members;
+        return Alignment.inOrder(members, places);
     }
 
     /** If the items' own texts do not tell which items are the same, the values in the items' names may tell. */
@@ -189,11 +191,16 @@ final class Sequences {
 
     /** @param names the identities of the items of each sequence */
     private List<Member> aligned(List<List<Object>> sequences, List<List<String>> names) {
+        return Alignment.inOrder(members(sequences, names), names);
+    }
+
+    /** The explanation of each item, by its identity. */
+    private Map<String, Member> members(List<List<Object>> sequences, List<List<String>> names) {
         List<String> union = Alignment.union(names);
         if (hasOrder && !Alignment.isOrdered(union, names)) {
             throw new Unexplained(List.of(path + " has the same items in different orders"));
         }
-        List<Member> members = new ArrayList<>();
+        Map<String, Member> members = new LinkedHashMap<>();
         Unexplained.each(union.stream(), name -> {
             IdentityHashMap<List<String>, Integer> positions = new IdentityHashMap<>();
             Object[] items = new Object[sequences.size()];
@@ -201,7 +208,7 @@ final class Sequences {
                 int at = positions.computeIfAbsent(names.get(i), all -> all.indexOf(name));
                 items[i] = at < 0 ? null : sequences.get(i).get(at);
             }
-            members.add(explainer.member(scope, items, null, path + "[" + name + "]"));
+            members.put(name, explainer.member(scope, items, null, path + "[" + name + "]"));
         });
         return members;
     }

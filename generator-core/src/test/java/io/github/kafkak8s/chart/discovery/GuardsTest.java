@@ -102,6 +102,7 @@ class GuardsTest {
                                 "both", toy.on() && toy.tls() ? 2L : null,
                                 "any", toy.on() || toy.tls() ? 3L : null,
                                 "one", toy.on() && !toy.tls() ? 4L : null,
+                                "b", 1L,
                                 "neither", !toy.on() && !toy.tls() ? 5L : null),
                         Toys.ON,
                         Toys.TLS))
@@ -119,6 +120,7 @@ class GuardsTest {
                         {{- if and .Values.on (not .Values.tls) }}
                         one: 4
                         {{- end }}
+                        b: 1
                         {{- /* Switch, encryption */}}
                         {{- if and (not .Values.on) (not .Values.tls) }}
                         neither: 5
