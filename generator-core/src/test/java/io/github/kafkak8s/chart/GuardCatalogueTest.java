@@ -89,9 +89,12 @@ class GuardCatalogueTest {
             "KRAFT_BROKERS → KRAFT", "All brokers must have restarted.",
             "DUAL_WRITE → ZOOKEEPER", "The controllers must have stopped, and a broker must have taken over.");
 
-    /** Clients of companions, and of ports that a description adds to ZooKeeper: an upgrade looks up neither. */
+    /**
+     * An upgrade looks up neither the clients of companions, nor those of ports that a description adds to ZooKeeper. {@link #ONLY_GENERATE}
+     * explains the finalized version.
+     */
     private static final Pattern UNSEEN =
-            Pattern.compile("clients:(.*-(cmak|kafbat-ui):http|(.*-zookeeper|zoo):mutated)");
+            Pattern.compile("clients:(.*-(cmak|kafbat-ui):http|(.*-zookeeper|zoo):mutated)|finalize:.*");
 
     @TempDir
     Path folder;
@@ -168,7 +171,15 @@ class GuardCatalogueTest {
         Brokers claims = Brokers.of(2).storage(Storage.claim(SIZE));
         Brokers directories = claims.storage(Storage.hostPath(SIZE, "/a", "/b"));
         KafkaCluster newest = KafkaCluster.named("shop");
+        KafkaCluster ensemble = newest.version(KafkaVersion.V3_9_1).coordination(ZooKeeper.ensemble(3));
         return List.of(
+                new Change(
+                        "NetworkPolicies for brokers and ZooKeeper",
+                        ensemble.networking(n -> n.networkPolicies(false)),
+                        ensemble,
+                        List.of(),
+                        Fate.KEPT,
+                        ""),
                 new Change(
                         "fewer controllers that Kafka can unregister",
                         newest.coordination(KRaft.dedicated(5).dynamicQuorum()),
@@ -387,7 +398,7 @@ class GuardCatalogueTest {
         KafkaCluster named = cluster.name("payments").chartSwitches(new ChartSwitch[0]);
         Map<String, String> files =
                 new ChartFrame(named, ChartFolder.INFO, OfferedValues.all(named), new TreeMap<>()).files();
-        files.keySet().removeIf(name -> !name.matches("templates/_(changes|clients|older-releases)[.]tpl"));
+        files.keySet().removeIf(name -> !name.matches("templates/_(changes|clients|connections|older-releases)[.]tpl"));
         return files;
     }
 
