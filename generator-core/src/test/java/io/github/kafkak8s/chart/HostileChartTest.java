@@ -143,6 +143,10 @@ class HostileChartTest {
             // Without a dot or a port it is the first part of the repository.
             return !text.isEmpty() && !text.matches(ImageReference.REGISTRY);
         }
+        if (path.equals("clusterId")) {
+            // kafka-storage.sh would take the ID for an option. Only a description changes the command for such an ID.
+            return text.startsWith("-");
+        }
         // Helm reads a number that starts with 0 as octal, and an image without a tag is the latest one.
         return (path.endsWith(".cpu") && text.startsWith("0")) || (path.endsWith(".tag") && text.isEmpty());
     }
