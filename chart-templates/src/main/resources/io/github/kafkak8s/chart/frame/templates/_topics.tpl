@@ -189,13 +189,13 @@
 {{- else if contains "compact" $policy }}
 {{ $path }}.config.remote.storage.enable: Kafka rejects remote storage for compacted topics. Remove the setting
 {{- else }}
-{{- $config := include "[= prefix =].topicConfig" (list $root .) | fromJson }}
+{{- $withShare := include "[= prefix =].topicConfig" (list $root .) | fromJson }}
 {{- range $pair := list (list "local.retention.bytes" "retention.bytes" (get $brokers "log.retention.bytes")) (list "local.retention.ms" "retention.ms" (include "[= prefix =].retentionMillis" $brokers)) }}
 {{- $key := first $pair }}
 {{- $ofAll := index $pair 1 }}
-{{- $kept := get $config $key | default (get $brokers (print "log." $key)) }}
-{{- $most := get $config $ofAll | default (last $pair) }}
-{{- if and (or (hasKey $config $key) (hasKey $config $ofAll)) (include "[= prefix =].keepsMore" (list $kept $most)) }}
+{{- $kept := get $withShare $key | default (get $brokers (print "log." $key)) }}
+{{- $most := get $withShare $ofAll | default (last $pair) }}
+{{- if and (or (hasKey $withShare $key) (hasKey $withShare $ofAll)) (include "[= prefix =].keepsMore" (list $kept $most)) }}
 {{ $path }}.config.{{ $key }}: {{ $kept }} exceeds the total retention, {{ $ofAll }}={{ $most }}, so Kafka would reject the topic. Set it to at most {{ $most }}
 {{- end }}
 {{- end }}
