@@ -154,7 +154,8 @@ public final class TopicChanges {
             } else if (losesLater) {
                 findings.first(
                         Effect.ONE_WAY,
-                        change + " as soon as the brokers have their new default. To keep them, restore the setting.");
+                        change
+                                + " as soon as the brokers have their new default. To keep the records, restore the setting.");
             } else if (isKept) {
                 applied.put(key, value);
                 findings.first(
