@@ -17,7 +17,13 @@ spec:
   ingress:
   -
     {{- /* Service mesh */}}
-    {{- if ne .Values.serviceMesh "istio-ambient" }}
+    {{- if eq .Values.serviceMesh "istio-ambient" }}
+    from:
+    - ipBlock:
+        cidr: "169.254.7.127/32"
+    - ipBlock:
+        cidr: fd16:9254:7127:1337:ffff:ffff:ffff:ffff/128
+    {{- else }}
     ports:
     {{- if eq .Values.serviceMesh "istio-sidecar" }}
     - port: 15020
@@ -29,12 +35,6 @@ spec:
     - port: 4191
       protocol: TCP
     {{- end }}
-    {{- else }}
-    from:
-    - ipBlock:
-        cidr: "169.254.7.127/32"
-    - ipBlock:
-        cidr: fd16:9254:7127:1337:ffff:ffff:ffff:ffff/128
     {{- end }}
   {{- /* Service mesh */}}
   {{- if ne .Values.serviceMesh "istio-sidecar" }}

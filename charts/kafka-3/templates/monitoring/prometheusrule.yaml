@@ -233,20 +233,6 @@ spec:
         namespace: {{ .Release.Namespace | quote }}
         severity: critical
     {{- end }}
-    {{- /* Certificates from cert-manager, dedicated controllers */}}
-    {{- if and (and .Values.tls.enabled (not .Values.tls.generated) (not .Values.tls.existingSecret)) (not .Values.controller.enabled) }}
-    - alert: KafkaKeepsOldCertificate
-      annotations:
-        description: "Search the pod's log for certificates.sh, and restart the pod before the old certificate expires."
-        summary: "Kafka in {{ "{{" }} $labels.pod }} has not restarted since the certificate was renewed, so it still uses the old certificate."
-      expr: |
-        jvm_start_time_seconds{namespace="{{ .Release.Namespace }}",pod=~"{{ include "kafka-k8s.kafka.fullname" . }}-broker-[0-9]+"} < scalar(max(certmanager_certificate_not_before_timestamp_seconds{namespace="{{ .Release.Namespace }}",name="{{ include "kafka-k8s.kafka.fullname" . }}-tls"} or certmanager_certificate_not_before_timestamp_seconds{exported_namespace="{{ .Release.Namespace }}",name="{{ include "kafka-k8s.kafka.fullname" . }}-tls"}) < time() - 691200)
-      for: "1h"
-      labels:
-        kafka_cluster: {{ include "kafka-k8s.kafka.fullname" . | quote }}
-        namespace: {{ .Release.Namespace | quote }}
-        severity: warning
-    {{- end }}
     {{- /* Dedicated controllers, certificates from cert-manager */}}
     {{- if and .Values.controller.enabled (and .Values.tls.enabled (not .Values.tls.generated) (not .Values.tls.existingSecret)) }}
     - alert: KafkaKeepsOldCertificate
@@ -255,6 +241,20 @@ spec:
         summary: "Kafka in {{ "{{" }} $labels.pod }} has not restarted since the certificate was renewed, so it still uses the old certificate."
       expr: |
         jvm_start_time_seconds{namespace="{{ .Release.Namespace }}",pod=~"{{ include "kafka-k8s.kafka.fullname" . }}-controller-[0-9]+|{{ include "kafka-k8s.kafka.fullname" . }}-broker-[0-9]+"} < scalar(max(certmanager_certificate_not_before_timestamp_seconds{namespace="{{ .Release.Namespace }}",name="{{ include "kafka-k8s.kafka.fullname" . }}-tls"} or certmanager_certificate_not_before_timestamp_seconds{exported_namespace="{{ .Release.Namespace }}",name="{{ include "kafka-k8s.kafka.fullname" . }}-tls"}) < time() - 691200)
+      for: "1h"
+      labels:
+        kafka_cluster: {{ include "kafka-k8s.kafka.fullname" . | quote }}
+        namespace: {{ .Release.Namespace | quote }}
+        severity: warning
+    {{- end }}
+    {{- /* Certificates from cert-manager, dedicated controllers */}}
+    {{- if and (and .Values.tls.enabled (not .Values.tls.generated) (not .Values.tls.existingSecret)) (not .Values.controller.enabled) }}
+    - alert: KafkaKeepsOldCertificate
+      annotations:
+        description: "Search the pod's log for certificates.sh, and restart the pod before the old certificate expires."
+        summary: "Kafka in {{ "{{" }} $labels.pod }} has not restarted since the certificate was renewed, so it still uses the old certificate."
+      expr: |
+        jvm_start_time_seconds{namespace="{{ .Release.Namespace }}",pod=~"{{ include "kafka-k8s.kafka.fullname" . }}-broker-[0-9]+"} < scalar(max(certmanager_certificate_not_before_timestamp_seconds{namespace="{{ .Release.Namespace }}",name="{{ include "kafka-k8s.kafka.fullname" . }}-tls"} or certmanager_certificate_not_before_timestamp_seconds{exported_namespace="{{ .Release.Namespace }}",name="{{ include "kafka-k8s.kafka.fullname" . }}-tls"}) < time() - 691200)
       for: "1h"
       labels:
         kafka_cluster: {{ include "kafka-k8s.kafka.fullname" . | quote }}
@@ -275,20 +275,6 @@ spec:
         namespace: {{ .Release.Namespace | quote }}
         severity: warning
     {{- end }}
-    {{- /* Generated certificates, dedicated controllers */}}
-    {{- if and (include "kafka-k8s.kafka.generatesCertificates" .) (not .Values.controller.enabled) }}
-    - alert: KafkaKeepsOldCertificate
-      annotations:
-        description: "Search the pod's log for certificates.sh, and restart the pod before the old certificate expires."
-        summary: "Kafka in {{ "{{" }} $labels.pod }} has not restarted since the certificate was renewed, so it still uses the old certificate."
-      expr: |
-        time() - jvm_start_time_seconds{namespace="{{ .Release.Namespace }}",pod=~"{{ include "kafka-k8s.kafka.fullname" . }}-broker-[0-9]+"} > 17280000
-      for: "1h"
-      labels:
-        kafka_cluster: {{ include "kafka-k8s.kafka.fullname" . | quote }}
-        namespace: {{ .Release.Namespace | quote }}
-        severity: warning
-    {{- end }}
     {{- /* Dedicated controllers, generated certificates */}}
     {{- if and .Values.controller.enabled (include "kafka-k8s.kafka.generatesCertificates" .) }}
     - alert: KafkaKeepsOldCertificate
@@ -297,6 +283,20 @@ spec:
         summary: "Kafka in {{ "{{" }} $labels.pod }} has not restarted since the certificate was renewed, so it still uses the old certificate."
       expr: |
         time() - jvm_start_time_seconds{namespace="{{ .Release.Namespace }}",pod=~"{{ include "kafka-k8s.kafka.fullname" . }}-controller-[0-9]+|{{ include "kafka-k8s.kafka.fullname" . }}-broker-[0-9]+"} > 17280000
+      for: "1h"
+      labels:
+        kafka_cluster: {{ include "kafka-k8s.kafka.fullname" . | quote }}
+        namespace: {{ .Release.Namespace | quote }}
+        severity: warning
+    {{- end }}
+    {{- /* Generated certificates, dedicated controllers */}}
+    {{- if and (include "kafka-k8s.kafka.generatesCertificates" .) (not .Values.controller.enabled) }}
+    - alert: KafkaKeepsOldCertificate
+      annotations:
+        description: "Search the pod's log for certificates.sh, and restart the pod before the old certificate expires."
+        summary: "Kafka in {{ "{{" }} $labels.pod }} has not restarted since the certificate was renewed, so it still uses the old certificate."
+      expr: |
+        time() - jvm_start_time_seconds{namespace="{{ .Release.Namespace }}",pod=~"{{ include "kafka-k8s.kafka.fullname" . }}-broker-[0-9]+"} > 17280000
       for: "1h"
       labels:
         kafka_cluster: {{ include "kafka-k8s.kafka.fullname" . | quote }}

@@ -22,7 +22,13 @@ spec:
   ingress:
   -
     {{- /* Service mesh */}}
-    {{- if ne .Values.serviceMesh "istio-ambient" }}
+    {{- if eq .Values.serviceMesh "istio-ambient" }}
+    from:
+    - ipBlock:
+        cidr: "169.254.7.127/32"
+    - ipBlock:
+        cidr: fd16:9254:7127:1337:ffff:ffff:ffff:ffff/128
+    {{- else }}
     ports:
     {{- if eq .Values.serviceMesh "istio-sidecar" }}
     - port: 15020
@@ -34,12 +40,6 @@ spec:
     - port: 4191
       protocol: TCP
     {{- end }}
-    {{- else }}
-    from:
-    - ipBlock:
-        cidr: "169.254.7.127/32"
-    - ipBlock:
-        cidr: fd16:9254:7127:1337:ffff:ffff:ffff:ffff/128
     {{- end }}
   {{- /* Peers of kafbat-ui, service mesh */}}
   {{- if and .Values.companions.kafbatUi.peers (ne .Values.serviceMesh "istio-sidecar") }}

@@ -219,6 +219,48 @@ spec:
         namespace: {{ .Release.Namespace | quote }}
         severity: warning
     {{- end }}
+    {{- /* Certificates from cert-manager */}}
+    {{- if and .Values.tls.enabled (not .Values.tls.generated) (not .Values.tls.existingSecret) }}
+    - alert: KafkaCertificateExpires
+      annotations:
+        description: {{ printf "Check why the renewal fails: kubectl -n %s describe certificates" .Release.Namespace | quote }}
+        summary: "The certificate {{ "{{" }} $labels.name }} expires in {{ "{{" }} $value | humanizeDuration }} and has not been renewed."
+      expr: |
+        (certmanager_certificate_expiration_timestamp_seconds{namespace="{{ .Release.Namespace }}",name=~"{{ include "kafka-k8s.kafka.fullname" . }}-tls"} or certmanager_certificate_expiration_timestamp_seconds{exported_namespace="{{ .Release.Namespace }}",name=~"{{ include "kafka-k8s.kafka.fullname" . }}-tls"}) - time() < 1209600
+      for: "1h"
+      labels:
+        kafka_cluster: {{ include "kafka-k8s.kafka.fullname" . | quote }}
+        namespace: {{ .Release.Namespace | quote }}
+        severity: critical
+    {{- end }}
+    {{- /* Dedicated controllers, certificates from cert-manager */}}
+    {{- if and .Values.controller.enabled (and .Values.tls.enabled (not .Values.tls.generated) (not .Values.tls.existingSecret)) }}
+    - alert: KafkaKeepsOldCertificate
+      annotations:
+        description: "Search the pod's log for certificates.sh, and restart the pod before the old certificate expires."
+        summary: "Kafka in {{ "{{" }} $labels.pod }} has not restarted since the certificate was renewed, so it still uses the old certificate."
+      expr: |
+        jvm_start_time_seconds{namespace="{{ .Release.Namespace }}",pod=~"{{ include "kafka-k8s.kafka.fullname" . }}-controller-[0-9]+|{{ include "kafka-k8s.kafka.fullname" . }}-broker-[0-9]+"} < scalar(max(certmanager_certificate_not_before_timestamp_seconds{namespace="{{ .Release.Namespace }}",name="{{ include "kafka-k8s.kafka.fullname" . }}-tls"} or certmanager_certificate_not_before_timestamp_seconds{exported_namespace="{{ .Release.Namespace }}",name="{{ include "kafka-k8s.kafka.fullname" . }}-tls"}) < time() - 691200)
+      for: "1h"
+      labels:
+        kafka_cluster: {{ include "kafka-k8s.kafka.fullname" . | quote }}
+        namespace: {{ .Release.Namespace | quote }}
+        severity: warning
+    {{- end }}
+    {{- /* Certificates from cert-manager, dedicated controllers */}}
+    {{- if and (and .Values.tls.enabled (not .Values.tls.generated) (not .Values.tls.existingSecret)) (not .Values.controller.enabled) }}
+    - alert: KafkaKeepsOldCertificate
+      annotations:
+        description: "Search the pod's log for certificates.sh, and restart the pod before the old certificate expires."
+        summary: "Kafka in {{ "{{" }} $labels.pod }} has not restarted since the certificate was renewed, so it still uses the old certificate."
+      expr: |
+        jvm_start_time_seconds{namespace="{{ .Release.Namespace }}",pod=~"{{ include "kafka-k8s.kafka.fullname" . }}-broker-[0-9]+"} < scalar(max(certmanager_certificate_not_before_timestamp_seconds{namespace="{{ .Release.Namespace }}",name="{{ include "kafka-k8s.kafka.fullname" . }}-tls"} or certmanager_certificate_not_before_timestamp_seconds{exported_namespace="{{ .Release.Namespace }}",name="{{ include "kafka-k8s.kafka.fullname" . }}-tls"}) < time() - 691200)
+      for: "1h"
+      labels:
+        kafka_cluster: {{ include "kafka-k8s.kafka.fullname" . | quote }}
+        namespace: {{ .Release.Namespace | quote }}
+        severity: warning
+    {{- end }}
     {{- /* Generated certificates */}}
     {{- if include "kafka-k8s.kafka.generatesCertificates" . }}
     - alert: KafkaCertificateRenewalFails
@@ -227,20 +269,6 @@ spec:
         summary: "The CronJob that renews the certificate has not succeeded for {{ "{{" }} $value | humanizeDuration }}."
       expr: |
         time() - (max(kube_cronjob_status_last_successful_time{namespace="{{ .Release.Namespace }}",cronjob="{{ include "kafka-k8s.kafka.fullname" . }}-certs"}) or max(kube_cronjob_created{namespace="{{ .Release.Namespace }}",cronjob="{{ include "kafka-k8s.kafka.fullname" . }}-certs"})) > 1209600
-      for: "1h"
-      labels:
-        kafka_cluster: {{ include "kafka-k8s.kafka.fullname" . | quote }}
-        namespace: {{ .Release.Namespace | quote }}
-        severity: warning
-    {{- end }}
-    {{- /* Generated certificates, dedicated controllers */}}
-    {{- if and (include "kafka-k8s.kafka.generatesCertificates" .) (not .Values.controller.enabled) }}
-    - alert: KafkaKeepsOldCertificate
-      annotations:
-        description: "Search the pod's log for certificates.sh, and restart the pod before the old certificate expires."
-        summary: "Kafka in {{ "{{" }} $labels.pod }} has not restarted since the certificate was renewed, so it still uses the old certificate."
-      expr: |
-        time() - jvm_start_time_seconds{namespace="{{ .Release.Namespace }}",pod=~"{{ include "kafka-k8s.kafka.fullname" . }}-broker-[0-9]+"} > 17280000
       for: "1h"
       labels:
         kafka_cluster: {{ include "kafka-k8s.kafka.fullname" . | quote }}
@@ -261,42 +289,14 @@ spec:
         namespace: {{ .Release.Namespace | quote }}
         severity: warning
     {{- end }}
-    {{- /* Certificates from cert-manager */}}
-    {{- if and .Values.tls.enabled (not .Values.tls.generated) (not .Values.tls.existingSecret) }}
-    - alert: KafkaCertificateExpires
-      annotations:
-        description: {{ printf "Check why the renewal fails: kubectl -n %s describe certificates" .Release.Namespace | quote }}
-        summary: "The certificate {{ "{{" }} $labels.name }} expires in {{ "{{" }} $value | humanizeDuration }} and has not been renewed."
-      expr: |
-        (certmanager_certificate_expiration_timestamp_seconds{namespace="{{ .Release.Namespace }}",name=~"{{ include "kafka-k8s.kafka.fullname" . }}-tls"} or certmanager_certificate_expiration_timestamp_seconds{exported_namespace="{{ .Release.Namespace }}",name=~"{{ include "kafka-k8s.kafka.fullname" . }}-tls"}) - time() < 1209600
-      for: "1h"
-      labels:
-        kafka_cluster: {{ include "kafka-k8s.kafka.fullname" . | quote }}
-        namespace: {{ .Release.Namespace | quote }}
-        severity: critical
-    {{- end }}
-    {{- /* Certificates from cert-manager, dedicated controllers */}}
-    {{- if and (and .Values.tls.enabled (not .Values.tls.generated) (not .Values.tls.existingSecret)) (not .Values.controller.enabled) }}
+    {{- /* Generated certificates, dedicated controllers */}}
+    {{- if and (include "kafka-k8s.kafka.generatesCertificates" .) (not .Values.controller.enabled) }}
     - alert: KafkaKeepsOldCertificate
       annotations:
         description: "Search the pod's log for certificates.sh, and restart the pod before the old certificate expires."
         summary: "Kafka in {{ "{{" }} $labels.pod }} has not restarted since the certificate was renewed, so it still uses the old certificate."
       expr: |
-        jvm_start_time_seconds{namespace="{{ .Release.Namespace }}",pod=~"{{ include "kafka-k8s.kafka.fullname" . }}-broker-[0-9]+"} < scalar(max(certmanager_certificate_not_before_timestamp_seconds{namespace="{{ .Release.Namespace }}",name="{{ include "kafka-k8s.kafka.fullname" . }}-tls"} or certmanager_certificate_not_before_timestamp_seconds{exported_namespace="{{ .Release.Namespace }}",name="{{ include "kafka-k8s.kafka.fullname" . }}-tls"}) < time() - 691200)
-      for: "1h"
-      labels:
-        kafka_cluster: {{ include "kafka-k8s.kafka.fullname" . | quote }}
-        namespace: {{ .Release.Namespace | quote }}
-        severity: warning
-    {{- end }}
-    {{- /* Dedicated controllers, certificates from cert-manager */}}
-    {{- if and .Values.controller.enabled (and .Values.tls.enabled (not .Values.tls.generated) (not .Values.tls.existingSecret)) }}
-    - alert: KafkaKeepsOldCertificate
-      annotations:
-        description: "Search the pod's log for certificates.sh, and restart the pod before the old certificate expires."
-        summary: "Kafka in {{ "{{" }} $labels.pod }} has not restarted since the certificate was renewed, so it still uses the old certificate."
-      expr: |
-        jvm_start_time_seconds{namespace="{{ .Release.Namespace }}",pod=~"{{ include "kafka-k8s.kafka.fullname" . }}-controller-[0-9]+|{{ include "kafka-k8s.kafka.fullname" . }}-broker-[0-9]+"} < scalar(max(certmanager_certificate_not_before_timestamp_seconds{namespace="{{ .Release.Namespace }}",name="{{ include "kafka-k8s.kafka.fullname" . }}-tls"} or certmanager_certificate_not_before_timestamp_seconds{exported_namespace="{{ .Release.Namespace }}",name="{{ include "kafka-k8s.kafka.fullname" . }}-tls"}) < time() - 691200)
+        time() - jvm_start_time_seconds{namespace="{{ .Release.Namespace }}",pod=~"{{ include "kafka-k8s.kafka.fullname" . }}-broker-[0-9]+"} > 17280000
       for: "1h"
       labels:
         kafka_cluster: {{ include "kafka-k8s.kafka.fullname" . | quote }}

@@ -77,6 +77,11 @@ spec:
   {{- if list "istio-sidecar" "linkerd" | has .Values.serviceMesh }}
   - ports:
     {{- /* Service mesh */}}
+    {{- if eq .Values.serviceMesh "istio-sidecar" }}
+    - port: 15012
+      protocol: TCP
+    {{- end }}
+    {{- /* Service mesh */}}
     {{- if eq .Values.serviceMesh "linkerd" }}
     - port: 4143
       protocol: TCP
@@ -85,11 +90,6 @@ spec:
     - port: 8086
       protocol: TCP
     - port: 8090
-      protocol: TCP
-    {{- end }}
-    {{- /* Service mesh */}}
-    {{- if eq .Values.serviceMesh "istio-sidecar" }}
-    - port: 15012
       protocol: TCP
     {{- end }}
     to:

@@ -80,7 +80,7 @@
 
 {{- define "kafka-k8s.kafka.job" -}}
 {{- with first . }}
-{{- include "kafka-k8s.kafka.fullname" . }}-{{ last $ }}-{{ printf "%s %s %d 3e1bd4f704e3" (toJson .Values) .Chart.Version .Release.Revision | sha256sum | trunc 8 }}
+{{- include "kafka-k8s.kafka.fullname" . }}-{{ last $ }}-{{ printf "%s %s %d 647859f2efa4" (toJson .Values) .Chart.Version .Release.Revision | sha256sum | trunc 8 }}
 {{- end }}
 {{- end }}
 
@@ -163,13 +163,13 @@
 {{- else if contains "compact" $policy }}
 {{ $path }}.config.remote.storage.enable: Kafka rejects remote storage for compacted topics. Remove the setting
 {{- else }}
-{{- $config := include "kafka-k8s.kafka.topicConfig" (list $root .) | mustFromJson }}
+{{- $withShare := include "kafka-k8s.kafka.topicConfig" (list $root .) | mustFromJson }}
 {{- range $pair := list (list "local.retention.bytes" "retention.bytes" (get $brokers "log.retention.bytes")) (list "local.retention.ms" "retention.ms" (include "kafka-k8s.kafka.retentionMillis" $brokers)) }}
 {{- $key := first $pair }}
 {{- $ofAll := index $pair 1 }}
-{{- $kept := get $config $key | default (get $brokers (print "log." $key)) }}
-{{- $most := get $config $ofAll | default (last $pair) }}
-{{- if and (or (hasKey $config $key) (hasKey $config $ofAll)) (include "kafka-k8s.kafka.keepsMore" (list $kept $most)) }}
+{{- $kept := get $withShare $key | default (get $brokers (print "log." $key)) }}
+{{- $most := get $withShare $ofAll | default (last $pair) }}
+{{- if and (or (hasKey $withShare $key) (hasKey $withShare $ofAll)) (include "kafka-k8s.kafka.keepsMore" (list $kept $most)) }}
 {{ $path }}.config.{{ $key }}: {{ $kept }} exceeds the total retention, {{ $ofAll }}={{ $most }}, so Kafka would reject the topic. Set it to at most {{ $most }}
 {{- end }}
 {{- end }}

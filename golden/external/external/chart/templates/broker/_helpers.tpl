@@ -3,13 +3,6 @@
 {{- if ne .Values.podAntiAffinity "none" }}
 affinity:
   podAntiAffinity:
-    {{- if eq .Values.podAntiAffinity "required" }}
-    requiredDuringSchedulingIgnoredDuringExecution:
-    - labelSelector:
-        matchLabels:
-          {{- include "kafka-k8s.external.broker.selectorLabels" . | nindent 10 }}
-      topologyKey: kubernetes.io/hostname
-    {{- end }}
     {{- if eq .Values.podAntiAffinity "preferred" }}
     preferredDuringSchedulingIgnoredDuringExecution:
     - podAffinityTerm:
@@ -18,6 +11,13 @@ affinity:
             {{- include "kafka-k8s.external.broker.selectorLabels" . | nindent 12 }}
         topologyKey: kubernetes.io/hostname
       weight: 100
+    {{- end }}
+    {{- if eq .Values.podAntiAffinity "required" }}
+    requiredDuringSchedulingIgnoredDuringExecution:
+    - labelSelector:
+        matchLabels:
+          {{- include "kafka-k8s.external.broker.selectorLabels" . | nindent 10 }}
+      topologyKey: kubernetes.io/hostname
     {{- end }}
 {{- end }}
 {{- end }}

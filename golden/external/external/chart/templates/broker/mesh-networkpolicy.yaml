@@ -17,24 +17,24 @@ spec:
   ingress:
   -
     {{- /* Service mesh */}}
-    {{- if ne .Values.serviceMesh "istio-ambient" }}
+    {{- if eq .Values.serviceMesh "istio-ambient" }}
+    from:
+    - ipBlock:
+        cidr: "169.254.7.127/32"
+    - ipBlock:
+        cidr: fd16:9254:7127:1337:ffff:ffff:ffff:ffff/128
+    {{- else }}
     ports:
-    {{- if eq .Values.serviceMesh "linkerd" }}
-    - port: 4191
-      protocol: TCP
-    {{- end }}
     {{- if eq .Values.serviceMesh "istio-sidecar" }}
     - port: 15020
       protocol: TCP
     - port: 15090
       protocol: TCP
     {{- end }}
-    {{- else }}
-    from:
-    - ipBlock:
-        cidr: "169.254.7.127/32"
-    - ipBlock:
-        cidr: fd16:9254:7127:1337:ffff:ffff:ffff:ffff/128
+    {{- if eq .Values.serviceMesh "linkerd" }}
+    - port: 4191
+      protocol: TCP
+    {{- end }}
     {{- end }}
   {{- /* Service mesh */}}
   {{- if ne .Values.serviceMesh "istio-sidecar" }}

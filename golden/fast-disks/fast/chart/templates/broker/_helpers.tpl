@@ -17,13 +17,6 @@ affinity:
   {{- /* Separation of the broker pods */}}
   {{- if ne .Values.podAntiAffinity "none" }}
   podAntiAffinity:
-    {{- if eq .Values.podAntiAffinity "required" }}
-    requiredDuringSchedulingIgnoredDuringExecution:
-    - labelSelector:
-        matchLabels:
-          {{- include "kafka-k8s.fast.broker.selectorLabels" . | nindent 10 }}
-      topologyKey: kubernetes.io/hostname
-    {{- end }}
     {{- if eq .Values.podAntiAffinity "preferred" }}
     preferredDuringSchedulingIgnoredDuringExecution:
     - podAffinityTerm:
@@ -32,6 +25,13 @@ affinity:
             {{- include "kafka-k8s.fast.broker.selectorLabels" . | nindent 12 }}
         topologyKey: kubernetes.io/hostname
       weight: 100
+    {{- end }}
+    {{- if eq .Values.podAntiAffinity "required" }}
+    requiredDuringSchedulingIgnoredDuringExecution:
+    - labelSelector:
+        matchLabels:
+          {{- include "kafka-k8s.fast.broker.selectorLabels" . | nindent 10 }}
+      topologyKey: kubernetes.io/hostname
     {{- end }}
   {{- end }}
 {{- end }}

@@ -7,12 +7,12 @@ labels:
 {{- if or .Values.podAnnotations .Values.supportPodAnnotations (list "istio-sidecar" "linkerd" | has .Values.serviceMesh) }}
 annotations:
   {{- /* Service mesh */}}
-  {{- if eq .Values.serviceMesh "linkerd" }}
-  config.alpha.linkerd.io/proxy-enable-native-sidecar: "true"
-  {{- end }}
-  {{- /* Service mesh */}}
   {{- if eq .Values.serviceMesh "istio-sidecar" }}
   sidecar.istio.io/nativeSidecar: "true"
+  {{- end }}
+  {{- /* Service mesh */}}
+  {{- if eq .Values.serviceMesh "linkerd" }}
+  config.alpha.linkerd.io/proxy-enable-native-sidecar: "true"
   {{- end }}
   {{- include "kafka-k8s.payments.entries" (list 2 .Values.podAnnotations .Values.supportPodAnnotations) }}
 {{- end }}

@@ -29,12 +29,12 @@ spec:
       annotations:
         checksum/kafbat-ui.yaml: {{ regexReplaceAll `(?m)^# The next line restarts no pod.*\n.*\n` (include "kafka-k8s.kafka.kafbat-ui.kafbat-ui.yaml" . | replace "\r" "") "" | sha256sum | quote }}
         {{- /* Service mesh */}}
-        {{- if eq .Values.serviceMesh "linkerd" }}
-        config.alpha.linkerd.io/proxy-enable-native-sidecar: "true"
-        {{- end }}
-        {{- /* Service mesh */}}
         {{- if eq .Values.serviceMesh "istio-sidecar" }}
         sidecar.istio.io/nativeSidecar: "true"
+        {{- end }}
+        {{- /* Service mesh */}}
+        {{- if eq .Values.serviceMesh "linkerd" }}
+        config.alpha.linkerd.io/proxy-enable-native-sidecar: "true"
         {{- end }}
         {{- include "kafka-k8s.kafka.entries" (list 8 .Values.podAnnotations .Values.supportPodAnnotations) }}
       labels:
