@@ -43,7 +43,7 @@ final class Alignment {
     }
 
     /**
-     * The members in the order of the sequences. Members that no sequence has together follow the text of their guards, so that their
+     * The members in the order of the sequences. Where the sequences leave a choice, the text of the guards decides, so that the
      * order does not depend on which probe came first.
      *
      * @param members by their keys

@@ -102,6 +102,7 @@ class GuardsTest {
                                 "both", toy.on() && toy.tls() ? 2L : null,
                                 "any", toy.on() || toy.tls() ? 3L : null,
                                 "one", toy.on() && !toy.tls() ? 4L : null,
+                                // Otherwise, "neither" and "any" would share an if and an else.
                                 "b", 1L,
                                 "neither", !toy.on() && !toy.tls() ? 5L : null),
                         Toys.ON,
