@@ -79,9 +79,7 @@ class GuardCatalogueTest {
     /** What only {@code generate} refuses, and why an upgrade of a release costs no records. */
     private static final Map<String, String> ONLY_GENERATE = Map.of(
             "claims → directories", "Claims that exist keep their volumes, and pods find their claims by name.",
-            "directories → claims", "The same, since Helm keeps the volumes that leave the chart.",
-            "Finalize a Kafka upgrade",
-                    "The chart refuses it by its value, which this test does not set, but JobValuesTest does.");
+            "directories → claims", "The same, since Helm keeps the volumes that leave the chart.");
 
     /** What only an upgrade refuses: a plan has steps before it, which Helm cannot take, nor ask for. */
     private static final Map<String, String> ONLY_HELM = Map.of(
@@ -89,12 +87,9 @@ class GuardCatalogueTest {
             "KRAFT_BROKERS → KRAFT", "All brokers must have restarted.",
             "DUAL_WRITE → ZOOKEEPER", "The controllers must have stopped, and a broker must have taken over.");
 
-    /**
-     * An upgrade looks up neither the clients of companions, nor those of ports that a description adds to ZooKeeper. {@link #ONLY_GENERATE}
-     * explains the finalized version.
-     */
+    /** Clients of companions, and of ports that a description adds to ZooKeeper: an upgrade looks up neither. */
     private static final Pattern UNSEEN =
-            Pattern.compile("clients:(.*-(cmak|kafbat-ui):http|(.*-zookeeper|zoo):mutated)|finalize:.*");
+            Pattern.compile("clients:(.*-(cmak|kafbat-ui):http|(.*-zookeeper|zoo):mutated)");
 
     @TempDir
     Path folder;
@@ -362,6 +357,8 @@ class GuardCatalogueTest {
                 .map(Refusal::token)
                 // Helm refuses these as what Kubernetes does not update.
                 .filter(token -> !token.matches("(claim-size|new-disk):.*"))
+                // The chart refuses finalizing by its value, which only JobValuesTest sets.
+                .filter(token -> !token.startsWith("finalize:"))
                 .forEach(refused::add);
         if (change.refused().stream().anyMatch(field -> !field.endsWith("(conflict)"))) {
             refused.add(IMMUTABLE);

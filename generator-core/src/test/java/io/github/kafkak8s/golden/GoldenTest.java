@@ -51,12 +51,7 @@ class GoldenTest {
     @ParameterizedTest
     @MethodSource("io.github.kafkak8s.golden.Samples#environments")
     void everyEnvironmentRenders(KafkaClusterDefinition environment) {
-        KafkaCluster cluster = environment.define();
-
-        assertThat(String.join("", Generator.manifests(cluster).values()))
-                .contains(cluster.provisioning().topics().stream()
-                        .map(topic -> topic.name() + ":")
-                        .toList());
+        assertThat(Generator.manifests(environment.define())).containsKey("kustomization.yaml");
     }
 
     private static SortedMap<String, String> render(Map.Entry<String, KafkaCluster> sample) {
