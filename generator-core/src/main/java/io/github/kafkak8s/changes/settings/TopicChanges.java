@@ -155,7 +155,8 @@ public final class TopicChanges {
                 findings.first(
                         Effect.ONE_WAY,
                         change
-                                + " as soon as the brokers have their new default. To keep the records, restore the setting.");
+                                + " as soon as the brokers have their new default. To keep the records, restore the topic's "
+                                + key + ".");
             } else if (isKept) {
                 applied.put(key, value);
                 findings.first(

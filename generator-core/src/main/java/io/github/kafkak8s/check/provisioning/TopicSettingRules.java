@@ -29,7 +29,7 @@ final class TopicSettingRules {
     private final BrokerKeys keys;
 
     /** The topic's own settings, with those that follow from its diskShare. */
-    private final Map<String, String> config;
+    private final Map<String, String> withShare;
 
     /** What holds for the topic, by the brokers' keys. */
     private final Map<String, String> settings;
@@ -39,11 +39,11 @@ final class TopicSettingRules {
         this.problems = problems;
         this.topic = topic;
         this.keys = BrokerKeys.of(layout.cluster().version());
-        this.config = TopicFiles.config(layout, topic);
+        this.withShare = TopicFiles.config(layout, topic);
         this.settings = new HashMap<>(EffectiveConfig.settings(layout.brokers()));
         topic.config().forEach((key, value) -> settings.put(ofBrokers(key), value));
         // A diskShare sets the topic's size limit.
-        Optional.ofNullable(config.get(TopicFiles.SHARED))
+        Optional.ofNullable(withShare.get(TopicFiles.SHARED))
                 .ifPresent(bytes -> settings.put(ofBrokers(TopicFiles.SHARED), bytes));
     }
 
@@ -132,7 +132,7 @@ final class TopicSettingRules {
     private void onDisks(String key, String ofAll, Optional<BigDecimal> most) {
         Optional<BigDecimal> kept = keys.number(settings, ofBrokers(key));
         boolean isOwn = topic.config().containsKey(key);
-        if ((isOwn || config.containsKey(ofAll))
+        if ((isOwn || withShare.containsKey(ofAll))
                 && kept.isPresent()
                 && most.isPresent()
                 && TieredStorageRules.isMore(kept.get(), most.get())) {
