@@ -1,6 +1,7 @@
 package io.github.kafkak8s.chart;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertAll;
 
 import io.github.kafkak8s.chart.values.ChartValue;
 import io.github.kafkak8s.check.Check;
@@ -76,12 +77,14 @@ class HostileChartTest {
 
     private static Optional<KafkaCluster> valid(FreeText text, String words) {
         try {
-            return Optional.of(text.with().apply(words))
-                    .filter(cluster -> Check.problems(cluster).isEmpty())
-                    .filter(cluster -> !isServiceOutside(cluster));
+            return Optional.of(text.with().apply(words)).filter(HostileChartTest::isValid);
         } catch (IllegalArgumentException refused) {
             return Optional.empty();
         }
+    }
+
+    private static boolean isValid(KafkaCluster cluster) {
+        return Check.problems(cluster).isEmpty() && !isServiceOutside(cluster);
     }
 
     /** Certificates have each name once, so a chart cannot tell a host outside from a Service of the same name. */
@@ -104,37 +107,48 @@ class HostileChartTest {
     void aValuesFileMaySayWhatADescriptionMay(String base) throws IOException {
         ChartFolder chart = ChartFolder.of(base, folder);
         Parity parity = new Parity(chart, ChartBases.resources(base));
-        for (String text : Thorough.some(TEXTS)) {
-            Combination defaults = Combination.defaults(ChartBases.all().get(base));
-            Combination taken = defaults;
-            Combination refused = defaults;
-            Map<String, Combination> alone = new TreeMap<>();
-            for (ChartValue value : defaults.values()) {
-                boolean isAllowed = !isOnlyForDescriptions(value.path(), text);
-                for (Object setting : settings(value, text)) {
-                    if (isAllowed && isValid(taken.with(value, setting))) {
-                        taken = taken.with(value, setting);
-                    } else if (!isAllowed || !isValid(defaults.with(value, setting))) {
-                        refused = refused.with(value, setting);
-                        alone.put("\n  " + value.path(), defaults.with(value, setting));
-                    }
+        Combination start = switchedOn(Combination.defaults(ChartBases.all().get(base)));
+
+        assertAll(Thorough.some(TEXTS).stream().map(text -> () -> offer(text, start, chart, parity)));
+    }
+
+    /** The chart refuses every value behind a switch that is off. */
+    private static Combination switchedOn(Combination defaults) {
+        Map<String, Object> position =
+                new TreeMap<>(SwitchPositions.allOn(defaults).get(0));
+        // Without claims, a description has no place for the texts of storage.
+        position.remove("storage.persistent");
+        return SwitchPositions.set(defaults, position);
+    }
+
+    /** Offers a text to all values. */
+    private static void offer(String text, Combination start, ChartFolder chart, Parity parity) throws IOException {
+        Combination taken = start;
+        Combination refused = start;
+        Map<String, Combination> alone = new TreeMap<>();
+        for (ChartValue value : start.values()) {
+            for (Object setting : settings(value, text)) {
+                boolean isAllowed =
+                        setting.equals(value.lens().standard()) || !isOnlyForDescriptions(value.path(), text);
+                if (isAllowed && isValid(taken.with(value, setting))) {
+                    taken = taken.with(value, setting);
+                } else if (!isAllowed || !isValid(start.with(value, setting))) {
+                    refused = refused.with(value, setting);
+                    alone.put("\n  " + value.path(), start.with(value, setting));
                 }
             }
-            inValues += taken.settings().size();
-            refusedValues += alone.size();
-            boolean isTaken = parity.compareWithSchema(taken);
-            parity.assertParity();
-            assertThat(isTaken).as(taken.toString()).isTrue();
-            // One message names most values. The others are refused only next to valid values.
-            String refusal = chart.render(refused).refusal();
-            alone.keySet().removeIf(refusal::contains);
-            for (Combination single : alone.values()) {
-                assertThat(chart.render(single).isRefused())
-                        .as(single.toString())
-                        .isTrue();
-            }
         }
+        inValues += taken.settings().size();
+        refusedValues += alone.size();
+        boolean isTaken = parity.compareWithSchema(taken);
         parity.assertParity();
+        assertThat(isTaken).as(taken.toString()).isTrue();
+        // One message names most values. The others are refused only next to valid values.
+        String refusal = chart.render(refused).refusal();
+        alone.keySet().removeIf(refusal::contains);
+        for (Combination single : alone.values()) {
+            assertThat(chart.render(single).isRefused()).as(single.toString()).isTrue();
+        }
     }
 
     /** What the schema refuses on purpose, since Helm or Kubernetes would take it for something else. */
@@ -147,8 +161,17 @@ class HostileChartTest {
             // kafka-storage.sh would take the ID for an option. Only a description changes the command for such an ID.
             return text.startsWith("-");
         }
+        if (path.equals("superUsers")) {
+            // Users of tokens can have these characters, but the chart takes only names that need no escapes.
+            return text.matches(".*[~:/|].*");
+        }
+        if (path.endsWith(".host")) {
+            // Without a host, brokers advertise their nodes. Only a chart with that default has the script for it.
+            return text.isEmpty();
+        }
         // Helm reads a number that starts with 0 as octal, and an image without a tag is the latest one.
-        return (path.endsWith(".cpu") && text.startsWith("0")) || (path.endsWith(".tag") && text.isEmpty());
+        return (path.matches(".*[.](cpu|ephemeral-storage)") && text.startsWith("0"))
+                || (path.endsWith(".tag") && text.isEmpty());
     }
 
     private static List<Object> settings(ChartValue value, String text) {
@@ -162,7 +185,7 @@ class HostileChartTest {
 
     private static boolean isValid(Combination combination) {
         try {
-            return Check.problems(combination.cluster()).isEmpty();
+            return combination.idle().isEmpty() && isValid(combination.cluster());
         } catch (IllegalArgumentException impossible) {
             return false;
         }

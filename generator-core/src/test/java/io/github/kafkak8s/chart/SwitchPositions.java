@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Positions of a chart's switches, each with the few values that it cannot do without. */
 final class SwitchPositions {
@@ -130,11 +131,17 @@ final class SwitchPositions {
         few.removeIf(position -> "SSL".equals(position.get("listeners.client.protocol"))
                 && position.keySet().stream().anyMatch(key -> key.startsWith("companions.")));
         positions.addAll(Thorough.some(few));
-        for (int turn : List.of(0, 1, 2)) {
-            positions.add(together(
-                    ways.stream().map(some -> some.get(turn % some.size())).toList()));
-        }
+        positions.addAll(allOn(chart));
         return positions;
+    }
+
+    /** All switches on, in three ways. */
+    static List<Map<String, Object>> allOn(Combination chart) {
+        return Stream.of(0, 1, 2)
+                .map(turn -> together(ways(chart).stream()
+                        .map(some -> some.get(turn % some.size()))
+                        .toList()))
+                .toList();
     }
 
     /** How many ways there are if a chart offers all switches. */

@@ -9,7 +9,6 @@ import io.github.kafkak8s.model.KafkaCluster;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.EnumSet;
-import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -46,11 +45,9 @@ class SwitchSubsetsTest {
     private void compare(KafkaCluster cluster) throws IOException {
         Parity parity = new Parity(ChartFolder.of(Generator.chart(cluster, ChartFolder.INFO), folder));
         Combination defaults = Combination.defaults(cluster);
-        List<Map<String, Object>> positions = SwitchPositions.of(defaults);
 
         assertThat(parity.compareWithSchema(defaults)).isTrue();
-        // The last positions have all switches on.
-        for (Map<String, Object> position : positions.subList(positions.size() - 3, positions.size())) {
+        for (Map<String, Object> position : SwitchPositions.allOn(defaults)) {
             Combination on = SwitchPositions.set(defaults, position).withoutIdle();
             assertThat(parity.compareWithSchema(on)).as("%s", position.keySet()).isTrue();
         }
