@@ -74,7 +74,7 @@ public record FreeText(String name, String path, Function<String, KafkaCluster> 
 
     private static Stream<FreeText> inMap(Type[] types, Map<?, ?> map, String path, UnaryOperator<Object> with) {
         Optional<? extends Map.Entry<?, ?>> first = map.entrySet().stream().findFirst();
-        Object key = first.<Object>map(Map.Entry::getKey).orElse(KEY);
+        Object key = first.<Object>map(Map.Entry::getKey).orElseGet(() -> any(types[0]));
         Object value = first.<Object>map(Map.Entry::getValue).orElseGet(() -> any(types[1]));
         return Stream.concat(
                 in(types[0], key, path + "{key}", text -> with.apply(with(map, text, value))),
