@@ -307,7 +307,7 @@ final class ExternalAccessSwitch implements Switch {
                         addresses -> rows.include("externalHosts", "(list $ " + addresses + ")")));
         for (boolean addresses : List.of(false, true)) {
             rows.add(
-                    rows.include("externalHosts", "(list $ " + addresses + ")") + " | fromJsonArray",
+                    rows.include("addedHosts", "(list $ " + addresses + ")") + " | fromJsonArray",
                     (addresses ? "IP addresses" : "names") + " for clients outside",
                     // Few probes have IP addresses, too few to tell a range from a condition.
                     addresses ? Type.TREES : Type.LIST,

@@ -146,10 +146,22 @@ public final class ListenerValues {
                                     name,
                                     Access.LoadBalancers.class,
                                     (before, some) -> Copy.with(
-                                            before,
+                                            withoutHidden(
+                                                    before,
+                                                    balancers.annotations().keySet()),
                                             Access.LoadBalancers::annotations,
                                             withOwnHost(balancers.annotations(), some))));
         }
+    }
+
+    /** The described annotations hide those of {@code services(…)} with the same keys. A probe without these keys must not reveal them. */
+    private static Access.LoadBalancers withoutHidden(Access.LoadBalancers balancers, Set<String> keys) {
+        SortedMap<String, String> shown = new TreeMap<>(balancers.services().annotations());
+        shown.keySet().removeAll(keys);
+        return Copy.with(
+                balancers,
+                Access.LoadBalancers::services,
+                Copy.with(balancers.services(), ServiceSettings::annotations, shown));
     }
 
     /** A described host name stays in all probes. Otherwise, the generated name would appear, and no value would explain that. */

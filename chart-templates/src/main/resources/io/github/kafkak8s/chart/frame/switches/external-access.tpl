@@ -133,12 +133,16 @@ externalAccess.enabled: the Service name {{ . }} has more than [= longestLabel =
 {{- end }}
 {{- end }}
 {{- $hosts := list }}
-{{- /* A domain with the name of the namespace repeats a name that the certificate already has. */}}
-{{- with first . }}{{ $all = print ([= bootstrapName =]) "." .Release.Namespace | without $all }}{{ end }}
 {{- range without $all "localhost" | uniq }}
 {{- if regexMatch "^[0-9.]+$|:" . | eq (last $) }}{{ $hosts = append $hosts . }}{{ end }}
 {{- end }}
 {{- toJson $hosts }}
+{{- end }}
+
+{{- /* The hosts of externalHosts that a Certificate lacks. A domain with the name of the namespace repeats the bootstrap Service's name. */}}
+{{- define "[= prefix =].addedHosts" -}}
+{{- $hosts := include "[= prefix =].externalHosts" . | fromJsonArray }}
+{{- with first . }}{{ print ([= bootstrapName =]) "." .Release.Namespace | without $hosts | toJson }}{{ end }}
 {{- end }}
 
 [% endif %]
