@@ -257,11 +257,15 @@
 {{- end }}
 {{- end }}
 {{- $hosts := list }}
-{{- with first . }}{{ $all = print (include "kafka-k8s.kafka.bootstrap" .) "." .Release.Namespace | without $all }}{{ end }}
 {{- range without $all "localhost" | uniq }}
 {{- if regexMatch "^[0-9.]+$|:" . | eq (last $) }}{{ $hosts = append $hosts . }}{{ end }}
 {{- end }}
 {{- toJson $hosts }}
+{{- end }}
+
+{{- define "kafka-k8s.kafka.addedHosts" -}}
+{{- $hosts := include "kafka-k8s.kafka.externalHosts" . | mustFromJson }}
+{{- with first . }}{{ print (include "kafka-k8s.kafka.bootstrap" .) "." .Release.Namespace | without $hosts | toJson }}{{ end }}
 {{- end }}
 
 {{- define "kafka-k8s.kafka.valueAt" -}}

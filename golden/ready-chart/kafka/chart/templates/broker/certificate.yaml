@@ -32,14 +32,14 @@ spec:
   - {{ include "kafka-k8s.kafka.bootstrap" . }}.{{ .Release.Namespace }}.svc.{{ .Values.clusterDomain }}
   - localhost
   {{- end }}
-  {{- range include "kafka-k8s.kafka.externalHosts" (list . false) | mustFromJson }}
+  {{- range include "kafka-k8s.kafka.addedHosts" (list . false) | mustFromJson }}
   - {{ . | quote }}
   {{- end }}
   duration: "8760h0m0s"
   {{- /* IP addresses for clients outside */}}
-  {{- if include "kafka-k8s.kafka.externalHosts" (list . true) | mustFromJson }}
+  {{- if include "kafka-k8s.kafka.addedHosts" (list . true) | mustFromJson }}
   ipAddresses:
-  {{- with include "kafka-k8s.kafka.externalHosts" (list . true) | mustFromJson }}{{ include "kafka-k8s.kafka.yaml" . | nindent 2 }}{{ end }}
+  {{- with include "kafka-k8s.kafka.addedHosts" (list . true) | mustFromJson }}{{ include "kafka-k8s.kafka.yaml" . | nindent 2 }}{{ end }}
   {{- end }}
   issuerRef:
     group: cert-manager.io
