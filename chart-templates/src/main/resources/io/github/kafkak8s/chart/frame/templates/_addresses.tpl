@@ -12,7 +12,7 @@ service.name: {{ .Values.service.name }} is the name of a headless Service of th
 [% endfor %]
 {{- end }}
 [% endif %]
-{{- if and (gt (len .Values.ipFamilies) 1) (not (hasSuffix "DualStack" .Values.ipFamilyPolicy)) }}
+{{- if and (gt (len (.Values.ipFamilies | default list)) 1) (not (hasSuffix "DualStack" .Values.ipFamilyPolicy)) }}
 ipFamilies: Kubernetes rejects two IP families for a single-stack Service. Set ipFamilyPolicy to PreferDualStack, or list one IP family
 {{- end }}
 {{- if .Values.networkPolicy.egress.enabled }}
