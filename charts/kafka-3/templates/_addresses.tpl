@@ -20,7 +20,7 @@
 {{- if regexMatch (include "kafka-k8s.kafka.fullname" . | printf "^%s-(.*-headless|(bootstrap|broker.*-[0-9]+)-[a-z0-9]+|kafka-exporter|kafbat-ui)$") .Values.service.name }}
 service.name: {{ .Values.service.name }} is reserved for another Service of this chart. Use a different name
 {{- end }}
-{{- if and (gt (len .Values.ipFamilies) 1) (not (hasSuffix "DualStack" .Values.ipFamilyPolicy)) }}
+{{- if and (gt (len (.Values.ipFamilies | default list)) 1) (not (hasSuffix "DualStack" .Values.ipFamilyPolicy)) }}
 ipFamilies: Kubernetes rejects two IP families for a single-stack Service. Set ipFamilyPolicy to PreferDualStack, or list one IP family
 {{- end }}
 {{- if .Values.networkPolicy.egress.enabled }}
