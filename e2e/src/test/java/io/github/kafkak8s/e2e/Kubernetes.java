@@ -22,11 +22,15 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The Kubernetes that {@code KUBECONFIG} names. */
@@ -114,17 +118,29 @@ final class Kubernetes {
     /** Deletes the namespace, if there is one, with everything in it. */
     void deleteNamespace(String name) {
         assertThat(name).startsWith(PREFIX);
-        // Brokers that lose each other meanwhile would take all of their minutes to stop. What tells a pod first how
-        // long it
-        // has decides: so neither the namespace nor the StatefulSet may.
-        client.apps()
-                .statefulSets()
-                .inNamespace(name)
-                .withPropagationPolicy(DeletionPropagation.ORPHAN)
-                .delete();
-        client.pods().inNamespace(name).withGracePeriod(1).delete();
+        deletePods(name);
+        client.namespaces().withName(name).delete();
+        client.namespaces().withName(name).waitUntilCondition(gone -> gone == null, 5, TimeUnit.MINUTES);
+    }
+
+    /**
+     * Deletes the StatefulSets and all pods, without their grace period. If the namespace's controller finds a broker,
+     * it only looks again after half of that period, which can be six minutes, however soon the pod ends.
+     */
+    private void deletePods(String namespace) {
+        // Brokers that lose each other wait for minutes before they stop. The first deletion of a pod sets its grace
+        // period, so the garbage collector must not be first.
+        var statefulSets = client.apps().statefulSets().inNamespace(namespace);
+        statefulSets.withPropagationPolicy(DeletionPropagation.ORPHAN).delete();
+        Waits.await("no StatefulSet in " + namespace, Duration.ofMinutes(5))
+                .pollDelay(Duration.ZERO)
+                .until(() -> statefulSets.list().getItems().isEmpty());
+
+        // Deployments and Jobs replace their pods, so only these will be gone.
+        Set<String> deleted = podIds(namespace);
+        client.pods().inNamespace(namespace).withGracePeriod(1).delete();
         // A run that was killed may have left some that are held.
-        client.pods().inNamespace(name).list().getItems().stream()
+        client.pods().inNamespace(namespace).list().getItems().stream()
                 .filter(pod -> pod.getMetadata().getFinalizers().contains(KafkaPods.HELD))
                 .forEach(pod -> client.resource(pod)
                         .edit(held -> new PodBuilder(held)
@@ -132,8 +148,15 @@ final class Kubernetes {
                                 .withFinalizers()
                                 .endMetadata()
                                 .build()));
-        client.namespaces().withName(name).delete();
-        client.namespaces().withName(name).waitUntilCondition(gone -> gone == null, 5, TimeUnit.MINUTES);
+        Waits.await("deleted pods of " + namespace, Duration.ofMinutes(5))
+                .pollDelay(Duration.ZERO)
+                .until(() -> Collections.disjoint(deleted, podIds(namespace)));
+    }
+
+    private Set<String> podIds(String namespace) {
+        return client.pods().inNamespace(namespace).list().getItems().stream()
+                .map(pod -> pod.getMetadata().getUid())
+                .collect(Collectors.toSet());
     }
 
     /**
