@@ -118,7 +118,7 @@ final class Kubernetes {
     /** Deletes the namespace, if there is one, with everything in it. */
     void deleteNamespace(String name) {
         assertThat(name).startsWith(PREFIX);
-        deletePods(name);
+        deleteStatefulSetsAndPods(name);
         client.namespaces().withName(name).delete();
         client.namespaces().withName(name).waitUntilCondition(gone -> gone == null, 5, TimeUnit.MINUTES);
     }
@@ -127,7 +127,7 @@ final class Kubernetes {
      * Deletes the StatefulSets and all pods, without their grace period. If the namespace's controller finds a broker,
      * it only looks again after half of that period, which can be six minutes, however soon the pod ends.
      */
-    private void deletePods(String namespace) {
+    private void deleteStatefulSetsAndPods(String namespace) {
         // Brokers that lose each other wait for minutes before they stop. The first deletion of a pod sets its grace
         // period, so the garbage collector must not be first.
         var statefulSets = client.apps().statefulSets().inNamespace(namespace);

@@ -77,10 +77,6 @@ class ThroughputIT {
             System.out.println("throughput: " + name + ": first record after " + seconds + " s, " + rate.group(1)
                     + " records per second");
         } finally {
-            // Otherwise, the namespace would wait minutes for the brokers' orderly stop.
-            new Shell(folder)
-                    .run("kubectl delete -n " + NAMESPACE + " statefulset --all --cascade=orphan;"
-                            + " kubectl delete -n " + NAMESPACE + " pod --all --grace-period=1");
             Kubernetes.get().deleteNamespace(NAMESPACE);
         }
     }
