@@ -11,6 +11,7 @@ import io.github.kafkak8s.model.pod.ImageReference;
 import io.github.kafkak8s.mutation.FreeText;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -124,27 +125,43 @@ class HostileChartTest {
     /** Offers a text to all values. */
     private static void offer(String text, Combination start, ChartFolder chart, Parity parity) throws IOException {
         Combination taken = start;
-        Combination refused = start;
-        Map<String, Combination> alone = new TreeMap<>();
+        // A map gets the text as a value and as a key. In one file, the refusal of one would hide the other.
+        List<Map<ChartValue, Object>> refused = List.of(new LinkedHashMap<>(), new LinkedHashMap<>());
         for (ChartValue value : start.values()) {
-            for (Object setting : settings(value, text)) {
+            List<Object> settings = settings(value, text);
+            for (int file = 0; file < settings.size(); file++) {
+                Object setting = settings.get(file);
                 boolean isAllowed =
                         setting.equals(value.lens().standard()) || !isOnlyForDescriptions(value.path(), text);
                 if (isAllowed && isValid(taken.with(value, setting))) {
                     taken = taken.with(value, setting);
                 } else if (!isAllowed || !isValid(start.with(value, setting))) {
-                    refused = refused.with(value, setting);
-                    alone.put("\n  " + value.path(), start.with(value, setting));
+                    refused.get(file).put(value, setting);
                 }
             }
         }
         inValues += taken.settings().size();
-        refusedValues += alone.size();
         boolean isTaken = parity.compareWithSchema(taken);
         parity.assertParity();
         assertThat(isTaken).as(taken.toString()).isTrue();
+        for (Map<ChartValue, Object> file : refused) {
+            if (!file.isEmpty()) {
+                assertRefused(file, start, chart);
+            }
+        }
+    }
+
+    private static void assertRefused(Map<ChartValue, Object> settings, Combination start, ChartFolder chart)
+            throws IOException {
+        refusedValues += settings.size();
+        Combination all = start;
+        Map<String, Combination> alone = new TreeMap<>();
+        for (Map.Entry<ChartValue, Object> setting : settings.entrySet()) {
+            all = all.with(setting.getKey(), setting.getValue());
+            alone.put("\n  " + setting.getKey().path(), start.with(setting.getKey(), setting.getValue()));
+        }
         // One message names most values. The others are refused only next to valid values.
-        String refusal = chart.render(refused).refusal();
+        String refusal = chart.render(all).refusal();
         alone.keySet().removeIf(refusal::contains);
         for (Combination single : alone.values()) {
             assertThat(chart.render(single).isRefused()).as(single.toString()).isTrue();
