@@ -265,7 +265,10 @@
 
 {{- define "kafka-k8s.kafka.addedHosts" -}}
 {{- $hosts := include "kafka-k8s.kafka.externalHosts" . | mustFromJson }}
-{{- with first . }}{{ print (include "kafka-k8s.kafka.bootstrap" .) "." .Release.Namespace | without $hosts | toJson }}{{ end }}
+{{- with first . }}
+{{- $service := print (include "kafka-k8s.kafka.bootstrap" .) "." .Release.Namespace }}
+{{- without $hosts $service (print $service ".svc") (print $service ".svc." .Values.clusterDomain) | toJson }}
+{{- end }}
 {{- end }}
 
 {{- define "kafka-k8s.kafka.valueAt" -}}

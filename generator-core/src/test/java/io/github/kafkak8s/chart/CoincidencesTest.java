@@ -8,6 +8,7 @@ import io.github.kafkak8s.model.listener.Listener;
 import io.github.kafkak8s.resources.ClusterResources;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,18 +39,13 @@ class CoincidencesTest {
         Parity parity = new Parity(ChartFolder.of("ready-chart", folder));
         Combination outside = SwitchPositions.set(
                 Combination.defaults(ChartBases.all().get("ready-chart")).namespace("shop"),
-                Map.of(
-                        "tls.enabled",
-                        true,
-                        "externalAccess.enabled",
-                        true,
-                        "externalAccess.domain",
-                        "shop",
-                        "externalAccess.brokerHost",
-                        "k{id}"));
+                Map.of("tls.enabled", true, "externalAccess.enabled", true, "externalAccess.brokerHost", "k{id}"));
 
-        assertThat(parity.compare(outside.with("tls.generated", true))).isTrue();
-        assertThat(parity.compare(outside.with("tls.issuer", "ca"))).isTrue();
+        for (String domain : List.of("shop", "shop.svc", "shop.svc.cluster.local")) {
+            Combination named = outside.with("externalAccess.domain", domain);
+            assertThat(parity.compare(named.with("tls.generated", true))).isTrue();
+            assertThat(parity.compare(named.with("tls.issuer", "ca"))).isTrue();
+        }
         parity.assertParity();
     }
 }

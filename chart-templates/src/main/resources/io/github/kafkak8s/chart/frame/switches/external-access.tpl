@@ -139,10 +139,13 @@ externalAccess.enabled: the Service name {{ . }} has more than [= longestLabel =
 {{- toJson $hosts }}
 {{- end }}
 
-{{- /* The hosts of externalHosts that a Certificate lacks. A domain with the name of the namespace repeats the bootstrap Service's name. */}}
+{{- /* The hosts of externalHosts that a Certificate lacks. A domain such as the namespace's name repeats a name of the bootstrap Service. */}}
 {{- define "[= prefix =].addedHosts" -}}
 {{- $hosts := include "[= prefix =].externalHosts" . | fromJsonArray }}
-{{- with first . }}{{ print ([= bootstrapName =]) "." .Release.Namespace | without $hosts | toJson }}{{ end }}
+{{- with first . }}
+{{- $service := print ([= bootstrapName =]) "." .Release.Namespace }}
+{{- without $hosts $service (print $service ".svc") (print $service ".svc." .Values.clusterDomain) | toJson }}
+{{- end }}
 {{- end }}
 
 [% endif %]
