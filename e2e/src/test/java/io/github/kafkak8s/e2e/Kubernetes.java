@@ -125,7 +125,7 @@ final class Kubernetes {
 
     /**
      * Deletes the StatefulSets and all pods, without their grace period. If the namespace's controller finds a broker,
-     * it only looks again after half of that period, which can be six minutes, however soon the pod ends.
+     * it waits for up to half of that period before it looks again, however soon the pod ends.
      */
     private void deleteStatefulSetsAndPods(String namespace) {
         // Brokers that lose each other wait for minutes before they stop. The first deletion of a pod sets its grace

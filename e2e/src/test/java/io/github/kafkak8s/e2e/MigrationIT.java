@@ -89,7 +89,8 @@ class MigrationIT {
                 + client.tool("kafka-configs.sh", "--describe --entity-type users --entity-name alice")
                 + client.tool("kafka-topics.sh", "--describe --topic ledger")
                         .replaceAll("(?m)^\\s*Topic: ledger\\s+Partition.*$", "")
-                + client.tool("kafka-consumer-groups.sh", "--describe --group readers --offsets")
+                // By default, this tool gives up after five seconds.
+                + client.tool("kafka-consumer-groups.sh", "--describe --group readers --offsets --timeout 120000")
                         .replaceAll("(?m)^(\\S+ +\\S+ +\\d+ +\\d+).*$", "$1");
         return found.lines()
                 .map(String::strip)

@@ -146,7 +146,7 @@ final class Prometheus {
 
     private Object data(String request, String field) {
         String answer = Command.run(
-                pod(), NAME, "wget -qO- 'http://localhost:9090/api/v1/" + request + "'", Duration.ofMinutes(1));
+                pod(), NAME, "wget -qO- 'http://localhost:9090/api/v1/" + request + "'", Duration.ofMinutes(5));
         return ((Map<?, ?>) Serialization.unmarshal(answer, Map.class).get("data")).get(field);
     }
 

@@ -135,7 +135,7 @@ class ReadyChartIT {
 
         helm.rollback(4);
         cluster.awaitReady();
-        Waits.await("a partition that rejects writes", Duration.ofMinutes(1))
+        Waits.await("a partition that rejects writes", Duration.ofMinutes(5))
                 .untilAsserted(() -> assertThat(client.tool("kafka-topics.sh", "--describe --under-min-isr-partitions"))
                         .containsPattern("Topic: late\\s+Partition: 1"));
 

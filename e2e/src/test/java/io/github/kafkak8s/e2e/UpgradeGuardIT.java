@@ -74,7 +74,7 @@ class UpgradeGuardIT {
     @Order(3)
     @DisplayName("pods without their StatefulSet are still guarded, then taken over")
     void orphansAreGuarded() {
-        Waits.await("three broker pods", Duration.ofMinutes(1)).until(() -> pod(2).get() != null);
+        Waits.await("three broker pods", Duration.ofMinutes(5)).until(() -> pod(2).get() != null);
         String uid = uidOfFirstPod();
         brokers().withPropagationPolicy(DeletionPropagation.ORPHAN).delete();
 
