@@ -49,6 +49,7 @@ final class NodeDirectories {
                 .addNewContainer()
                 .withName("directories")
                 .withImage("docker.io/library/busybox:1.37")
+                .withResources(Requests.cpu())
                 .withCommand("/bin/sh", "-c", script)
                 .addNewVolumeMount()
                 .withName("parent")

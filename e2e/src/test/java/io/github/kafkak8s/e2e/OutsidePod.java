@@ -62,6 +62,7 @@ final class OutsidePod {
                 .addNewContainer()
                 .withName(NAME)
                 .withImage(cluster.kafka().getImage())
+                .withResources(Requests.cpu())
                 .withCommand("/bin/sh", "-c", "while :; do sleep 3600; done")
                 .addNewEnv()
                 .withName("KAFKA_HEAP_OPTS")

@@ -199,6 +199,7 @@ final class Prometheus {
                         .addNewContainer()
                         .withName(NAME)
                         .withImage(IMAGE)
+                        .withResources(Requests.cpu())
                         .withArgs("--config.file=/etc/prometheus/prometheus.yml", "--storage.tsdb.path=/prometheus")
                         .withNewSecurityContext()
                         .withAllowPrivilegeEscalation(false)
