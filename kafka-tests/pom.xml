@@ -18,7 +18,7 @@
     <maven.install.skip>true</maven.install.skip>
     <fixtures.type>test-jar</fixtures.type>
     <!-- The JUnit tags of the tests that run with the oldest Kafka. Empty selects all tests. -->
-    <oldest.groups>settings | mirror</oldest.groups>
+    <oldest.groups>settings | mirror | zookeeper</oldest.groups>
   </properties>
 
   <dependencies>

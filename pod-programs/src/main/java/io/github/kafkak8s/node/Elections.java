@@ -1,5 +1,6 @@
 package io.github.kafkak8s.node;
 
+import io.github.kafkak8s.admin.Answers;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.util.ArrayList;
@@ -21,8 +22,8 @@ import org.apache.kafka.common.TopicPartition;
  * replica, even if another one has more records. So this class moves the longest replica to the front for the election.
  */
 final class Elections implements AutoCloseable {
-    /** Kafka's controller limits the size of one change. */
-    private static final int PARTITIONS_AT_ONCE = 500;
+    /** The weight of a partition in a chunk. Kafka's controller limits the size of one change. */
+    private static final int RECORDS_OF_A_PARTITION = 10;
 
     private static final int TIMEOUT_MILLIS = 30_000;
 
@@ -46,7 +47,7 @@ final class Elections implements AutoCloseable {
     /** Elects leaders where it can. Returns one of the other partitions, with the reason why it got no leader. */
     Optional<String> hold(List<Partition> partitions) throws IOException, ExecutionException, InterruptedException {
         Set<TopicPartition> moving = kafka.moves().keySet();
-        for (List<Partition> part : Replication.inParts(partitions, PARTITIONS_AT_ONCE)) {
+        for (List<Partition> part : Answers.chunks(partitions, one -> RECORDS_OF_A_PARTITION)) {
             holdAtOnce(part, moving);
         }
         return Optional.ofNullable(obstacles.firstEntry()).map(first -> first.getKey() + ". " + first.getValue());

@@ -1,5 +1,6 @@
 package io.github.kafkak8s.node;
 
+import io.github.kafkak8s.admin.TopicMetadata;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,18 +10,12 @@ import java.util.concurrent.ExecutionException;
 import java.util.function.Predicate;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.DescribeMetadataQuorumOptions;
-import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.clients.admin.PartitionReassignment;
 import org.apache.kafka.clients.admin.QuorumInfo;
-import org.apache.kafka.clients.admin.TopicDescription;
-import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
 /** Asks Kafka which replicas and voters are in sync. An answer is the problem in one line, or empty if there is none. */
 record Replication(Admin admin) implements AutoCloseable {
-    private static final int TOPICS_AT_ONCE = 1000;
-
     /** The quorum writes all the time, so a voter that has caught up may still lack a few records. */
     private static final int MOST_LAG = 100;
 
@@ -88,38 +83,15 @@ record Replication(Admin admin) implements AutoCloseable {
         return admin.listPartitionReassignments().reassignments().get();
     }
 
-    /** Describes the topics in parts, and keeps only the wanted partitions. */
-    List<Partition> partitions(Predicate<Partition> wanted) throws ExecutionException, InterruptedException {
-        List<String> topics = List.copyOf(admin.listTopics(new ListTopicsOptions().listInternal(true))
-                .names()
-                .get());
+    /** Keeps only the wanted partitions. It does not wait for a broker without metadata, because the callers ask again with a new client. */
+    List<Partition> partitions(Predicate<Partition> wanted) {
         List<Partition> found = new ArrayList<>();
-        for (List<String> part : inParts(topics, TOPICS_AT_ONCE)) {
-            for (KafkaFuture<TopicDescription> answer :
-                    admin.describeTopics(part).topicNameValues().values()) {
-                try {
-                    TopicDescription topic = answer.get();
-                    topic.partitions().stream()
-                            .map(info -> Partition.of(topic.name(), info))
-                            .filter(wanted)
-                            .forEach(found::add);
-                } catch (ExecutionException failed) {
-                    // Somebody may have deleted the topic meanwhile.
-                    if (!(failed.getCause() instanceof UnknownTopicOrPartitionException)) {
-                        throw failed;
-                    }
-                }
-            }
-        }
+        new TopicMetadata(admin, Duration.ZERO)
+                .forEach(topic -> topic.partitions().stream()
+                        .map(info -> Partition.of(topic.name(), info))
+                        .filter(wanted)
+                        .forEach(found::add));
         return found;
-    }
-
-    static <T> List<List<T>> inParts(List<T> all, int size) {
-        List<List<T>> parts = new ArrayList<>();
-        for (int from = 0; from < all.size(); from += size) {
-            parts.add(all.subList(from, Math.min(all.size(), from + size)));
-        }
-        return parts;
     }
 
     /** The first line of the innermost message. */

@@ -1,5 +1,6 @@
 package io.github.kafkak8s.provisioner;
 
+import io.github.kafkak8s.admin.Answers;
 import io.github.kafkak8s.provisioner.secrets.Secret;
 import io.github.kafkak8s.provisioner.secrets.Secrets;
 import java.io.IOException;

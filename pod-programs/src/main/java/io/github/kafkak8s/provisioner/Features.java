@@ -1,7 +1,8 @@
 package io.github.kafkak8s.provisioner;
 
-import static io.github.kafkak8s.provisioner.Answers.get;
+import static io.github.kafkak8s.admin.Answers.get;
 
+import io.github.kafkak8s.admin.Answers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

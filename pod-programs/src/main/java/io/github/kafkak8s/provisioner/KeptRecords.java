@@ -1,5 +1,6 @@
 package io.github.kafkak8s.provisioner;
 
+import io.github.kafkak8s.admin.Answers;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;

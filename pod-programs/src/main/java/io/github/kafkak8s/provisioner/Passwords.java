@@ -3,6 +3,7 @@ package io.github.kafkak8s.provisioner;
 import static org.apache.kafka.clients.admin.ScramMechanism.SCRAM_SHA_256;
 import static org.apache.kafka.clients.admin.ScramMechanism.SCRAM_SHA_512;
 
+import io.github.kafkak8s.admin.Answers;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;

@@ -1,5 +1,6 @@
 package io.github.kafkak8s.provisioner;
 
+import io.github.kafkak8s.admin.Answers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,5 +1,6 @@
 package io.github.kafkak8s.provisioner;
 
+import io.github.kafkak8s.admin.Answers;
 import java.io.PrintStream;
 import java.util.Set;
 import java.util.TreeSet;

@@ -1,5 +1,6 @@
 package io.github.kafkak8s.provisioner;
 
+import io.github.kafkak8s.admin.Answers;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.Admin;

@@ -1,5 +1,6 @@
 package io.github.kafkak8s.provisioner;
 
+import io.github.kafkak8s.admin.Answers;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -1,8 +1,11 @@
 package io.github.kafkak8s.provisioner;
 
-import static io.github.kafkak8s.provisioner.Answers.chunks;
-import static io.github.kafkak8s.provisioner.Answers.get;
+import static io.github.kafkak8s.admin.Answers.chunks;
+import static io.github.kafkak8s.admin.Answers.get;
 
+import io.github.kafkak8s.admin.Answers;
+import io.github.kafkak8s.admin.TopicMetadata;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -12,7 +15,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.TopicDescription;
@@ -72,8 +74,7 @@ final class Topics {
 
     private void provisionOnce(List<Description> described) {
         outdated = false;
-        Set<String> names =
-                get(admin.listTopics(new ListTopicsOptions().listInternal(true)).names());
+        Set<String> names = new TopicMetadata(admin, Duration.ofNanos(PATIENCE)).names();
         Map<String, Description> kept = new TreeMap<>();
         List<Description> missing = new ArrayList<>();
         Map<String, String> deleted = new TreeMap<>();

@@ -92,6 +92,11 @@ final class KafkaNode implements Node {
         start();
     }
 
+    /** Changes a setting for the next start. */
+    void set(String key, String value) {
+        settings.put(key, value);
+    }
+
     String setting(String key) {
         return settings.get(key);
     }

@@ -1,9 +1,9 @@
 package io.github.kafkak8s.provisioner.replicas;
 
-import static io.github.kafkak8s.provisioner.Answers.get;
+import static io.github.kafkak8s.admin.Answers.get;
 import static io.github.kafkak8s.provisioner.replicas.Factor.MINIMUM;
 
-import io.github.kafkak8s.provisioner.Answers;
+import io.github.kafkak8s.admin.Answers;
 import io.github.kafkak8s.provisioner.Report;
 import io.github.kafkak8s.provisioner.replicas.ReplicaPlan.Partition;
 import java.util.Collection;

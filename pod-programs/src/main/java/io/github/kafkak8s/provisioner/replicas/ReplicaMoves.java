@@ -1,14 +1,15 @@
 package io.github.kafkak8s.provisioner.replicas;
 
-import static io.github.kafkak8s.provisioner.Answers.get;
+import static io.github.kafkak8s.admin.Answers.get;
 
-import io.github.kafkak8s.provisioner.Answers;
+import io.github.kafkak8s.admin.Answers;
+import io.github.kafkak8s.admin.TopicMetadata;
 import io.github.kafkak8s.provisioner.ProvisioningException;
 import io.github.kafkak8s.provisioner.Report;
 import io.github.kafkak8s.provisioner.replicas.ReplicaPlan.Partition;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,10 +20,8 @@ import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.PartitionReassignment;
-import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
@@ -47,6 +46,7 @@ public final class ReplicaMoves {
     private final Path topics;
     private final int patienceSeconds;
     private final long patience;
+    private final TopicMetadata metadata;
     private final Throttle throttle;
     private final Minimums minimums;
     private final BrokerStates states;
@@ -62,6 +62,7 @@ public final class ReplicaMoves {
         this.patienceSeconds = patienceSeconds;
         // A broker can take a long time to recover its logs.
         this.patience = TimeUnit.SECONDS.toNanos(15L * patienceSeconds);
+        this.metadata = new TopicMetadata(admin, Duration.ofSeconds(patienceSeconds));
         this.throttle = new Throttle(admin);
         this.minimums = new Minimums(admin, report);
         this.states = new BrokerStates(admin, report, patienceSeconds);
@@ -112,7 +113,7 @@ public final class ReplicaMoves {
                 reportLeaderless(partitions);
             }
         }
-        throttle.remove(states.running(), names());
+        throttle.remove(states.running(), metadata.names());
         states.release(described, this::partitions);
     }
 
@@ -243,31 +244,14 @@ public final class ReplicaMoves {
         }
     }
 
-    private Collection<String> names() {
-        return new TreeSet<>(
-                get(admin.listTopics(new ListTopicsOptions().listInternal(true)).names()));
-    }
-
-    /** All partitions, except those of topics that are deleted while this method runs. */
     private List<Partition> partitions() {
         List<Partition> partitions = new ArrayList<>();
-        for (List<String> some : Answers.chunks(names(), topic -> 10)) {
-            Map<String, KafkaFuture<TopicDescription>> answers =
-                    new TreeMap<>(admin.describeTopics(some).topicNameValues());
-            answers.forEach((name, answer) -> {
-                try {
-                    get(answer)
-                            .partitions()
-                            .forEach(partition -> partitions.add(new Partition(
-                                    name,
-                                    partition.partition(),
-                                    partition.replicas().stream().map(Node::id).toList(),
-                                    inSync(partition))));
-                } catch (UnknownTopicOrPartitionException deleted) {
-                    // Nothing is left to move.
-                }
-            });
-        }
+        metadata.forEach(topic -> topic.partitions()
+                .forEach(partition -> partitions.add(new Partition(
+                        topic.name(),
+                        partition.partition(),
+                        partition.replicas().stream().map(Node::id).toList(),
+                        inSync(partition)))));
         return partitions;
     }
 

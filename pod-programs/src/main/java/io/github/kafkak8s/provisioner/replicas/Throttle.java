@@ -1,11 +1,11 @@
 package io.github.kafkak8s.provisioner.replicas;
 
-import static io.github.kafkak8s.provisioner.Answers.get;
+import static io.github.kafkak8s.admin.Answers.get;
 import static io.github.kafkak8s.provisioner.replicas.ConfigChanges.broker;
 import static io.github.kafkak8s.provisioner.replicas.ConfigChanges.delete;
 import static io.github.kafkak8s.provisioner.replicas.ConfigChanges.topic;
 
-import io.github.kafkak8s.provisioner.Answers;
+import io.github.kafkak8s.admin.Answers;
 import io.github.kafkak8s.provisioner.replicas.ReplicaPlan.Partition;
 import java.util.ArrayList;
 import java.util.Collection;

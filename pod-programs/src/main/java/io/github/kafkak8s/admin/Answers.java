@@ -1,4 +1,4 @@
-package io.github.kafkak8s.provisioner;
+package io.github.kafkak8s.admin;
 
 import java.util.ArrayList;
 import java.util.Collection;
@@ -12,7 +12,7 @@ import org.apache.kafka.common.errors.ApiException;
 /** Helpers for the Admin API: waits for answers, explains errors, and splits requests into sizes that Kafka accepts. */
 public final class Answers {
     /** The metadata records per request. KRaft rejects a request that creates more than 10000 records. */
-    static final int RECORDS = 5_000;
+    public static final int RECORDS = 5_000;
 
     private Answers() {}
 
