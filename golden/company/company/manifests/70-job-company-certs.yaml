@@ -1,7 +1,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: company-certs-49d2302d
+  name: company-certs-d2ea647e
   namespace: kafka
   annotations:
     argocd.argoproj.io/compare-options: IgnoreExtraneous

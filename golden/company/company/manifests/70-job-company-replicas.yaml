@@ -1,7 +1,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: company-replicas-b1e1c64c
+  name: company-replicas-f5177c4e
   namespace: kafka
   labels:
     app.kubernetes.io/component: topics

@@ -1,7 +1,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: company-topics-e2ff7575
+  name: company-topics-f255e31e
   namespace: kafka
   annotations:
     argocd.argoproj.io/compare-options: IgnoreExtraneous

@@ -1,7 +1,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: kafka-topics-3348bf76
+  name: kafka-topics-aa1653cc
   namespace: kafka
   annotations:
     argocd.argoproj.io/compare-options: IgnoreExtraneous

@@ -1,7 +1,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: test-cluster-1-topics-f7463a99
+  name: test-cluster-1-topics-aa0b6d9c
   namespace: default
   annotations:
     argocd.argoproj.io/compare-options: IgnoreExtraneous

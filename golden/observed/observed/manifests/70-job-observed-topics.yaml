@@ -1,7 +1,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: observed-topics-fa4e63b3
+  name: observed-topics-900ae715
   namespace: kafka
   annotations:
     argocd.argoproj.io/compare-options: IgnoreExtraneous

@@ -1,7 +1,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: shop-replicas-3e16b422
+  name: shop-replicas-efd228bb
   namespace: shop
   labels:
     app.kubernetes.io/component: topics

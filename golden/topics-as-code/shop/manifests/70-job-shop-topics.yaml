@@ -1,7 +1,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: shop-topics-157cdb28
+  name: shop-topics-848c444b
   namespace: shop
   annotations:
     argocd.argoproj.io/compare-options: IgnoreExtraneous

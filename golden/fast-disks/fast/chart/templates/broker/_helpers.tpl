@@ -407,6 +407,8 @@ code=$?
 # A broker that stops asks the controllers first. Where a whole cluster stops, the last ones would ask for minutes.
 answers() { timeout 2 bash -c ": </dev/tcp/$1" 2>/dev/null; }
 asks_in_vain() {
+# The next line restarts no pod when it changes.
+  ! grep -qs '^log-closing' "/proc/$kafka"/task/*/comm ||
   answers localhost/9091 || return 1
   all=0 up=0 servers=$(sed -En 's/^(controller.quorum.voters|zookeeper.connect)=//p' "$config")
   for server in $(echo "${servers%%/*}" | tr , ' '); do

@@ -130,7 +130,8 @@ public final class StartScripts {
                     .with("OWN_RULES_DIR", JmxExporterConfig.OWN_DIR);
         }
         if (broker) {
-            script.with("REPLICATION_PORT", Functions.port(podSet).number());
+            script.with("REPLICATION_PORT", Functions.port(podSet).number())
+                    .when("WITH_ZOOKEEPER", !podSet.isWithKRaft());
         }
         return script.text();
     }

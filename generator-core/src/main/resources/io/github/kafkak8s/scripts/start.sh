@@ -75,6 +75,12 @@ code=$?
 # A broker that stops asks the controllers first. Where a whole cluster stops, the last ones would ask for minutes.
 answers() { timeout 2 bash -c ": </dev/tcp/$1" 2>/dev/null; }
 asks_in_vain() {
+#@if WITH_ZOOKEEPER
+#@ After the broker has closed its port, a request handler or the controller can still wait for ZooKeeper, without a time limit.
+#@ So a closed port spares the broker only while it writes its logs to the disk, which LogManager does in threads of this name.
+@NO_RESTART@
+  ! grep -qs '^log-closing' "/proc/$kafka"/task/*/comm ||
+#@end
   answers localhost/@REPLICATION_PORT@ || return 1
   all=0 up=0 servers=$(sed -En 's/^(controller.quorum.voters|zookeeper.connect)=//p' "$config")
   for server in $(echo "${servers%%/*}" | tr , ' '); do

@@ -107,6 +107,29 @@ class ServerProcessTest {
         assertThat(Files.readAllLines(root.resolve("looks"))).hasSizeBetween(59, 61);
     }
 
+    /** The broker has closed its port. It writes its logs during 40 looks, and then waits for ZooKeeper. */
+    @Test
+    void aBrokerWithoutZooKeeperIsKilledUnlessItClosesItsLogs() throws IOException, InterruptedException {
+        shell.program(SERVER, """
+                trap '' TERM
+                mkdir -p ROOT/proc/$$/task/1
+                echo log-closing-/va >ROOT/proc/$$/task/1/comm
+                """ + STARTS);
+        shell.program("sleep", """
+                echo >>ROOT/looks
+                [ "$(wc -l <ROOT/looks)" -lt 40 ] || rm -rf ROOT/proc
+                exec /bin/sleep 0.01""");
+        Files.writeString(root.resolve("gone"), "localhost c-zookeeper");
+        Process process = shell.start(
+                CLUSTER.version(KafkaVersion.V3_9_1).coordination(ZooKeeper.ensemble(3)), "start.sh", "c-broker-1");
+        awaitLine(process, "started");
+
+        process.destroy();
+
+        assertThat(process.waitFor()).isEqualTo(TERMINATED);
+        assertThat(Files.readAllLines(root.resolve("looks"))).hasSizeBetween(59, 61);
+    }
+
     private static void awaitLine(Process process, String line) throws IOException {
         BufferedReader output = process.inputReader();
         assertThat(output.readLine()).isEqualTo(line);
