@@ -72,9 +72,7 @@ class LargeRequestsTest {
         assertThat(described.run("apply")).endsWith("exit code 0");
         try (PlacedReplicas replicas =
                 new PlacedReplicas(cluster.brokers().get(0).address())) {
-            // The broker applies changes in order, so it knows all other topics once it knows this topic.
-            replicas.create("last", 1, 1);
-            replicas.await(() -> replicas.exists("last"));
+            replicas.waitForBroker();
             assertThat(replicas.throttles("moved-0", 0)).hasSize(2);
             described.with(
                     "REBALANCING",

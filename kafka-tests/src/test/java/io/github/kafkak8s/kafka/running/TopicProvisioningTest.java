@@ -25,6 +25,7 @@ class TopicProvisioningTest {
 
     private static LocalCluster cluster;
     private static String bootstrap;
+    private static PlacedReplicas replicas;
 
     @BeforeAll
     static void start() throws IOException, InterruptedException {
@@ -34,15 +35,17 @@ class TopicProvisioningTest {
                 version.supportsZooKeeper() ? description.coordination(ZooKeeper.ensemble(1)) : description,
                 Files.createDirectories(folder.resolve("claims")));
         bootstrap = cluster.brokers().get(0).address();
+        replicas = new PlacedReplicas(bootstrap);
     }
 
     @AfterAll
     static void stop() {
+        replicas.close();
         cluster.close();
     }
 
     private static Provisioning described() throws IOException {
-        return new Provisioning(folder, bootstrap, NO_API);
+        return new Provisioning(folder, bootstrap, NO_API).afterwards(replicas::waitForBroker);
     }
 
     @Test
@@ -191,7 +194,7 @@ class TopicProvisioningTest {
                 topic old: deleted
                 done: 1 topic and 0 applications are as described, 1 change
                 exit code 0""");
-        // Create the topic again at once, while ZooKeeper is still deleting it.
+        // Create the topic again at once, while ZooKeeper may still be deleting it.
         assertThat(described().topic("old").topic("foreign").run("apply")).isEqualTo("""
                 topic old: created
                 done: 2 topics and 0 applications are as described, 1 change
