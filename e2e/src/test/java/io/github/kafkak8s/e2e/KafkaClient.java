@@ -18,8 +18,11 @@ final class KafkaClient {
     /** Where Secrets are, each in a folder with its name. */
     static final String SECRETS = "/secrets";
 
-    /** An option of a console consumer that expects records. The first consumer of a cluster waits for the offsets topic. */
-    static final String READ_TIMEOUT = " --timeout-ms 120000";
+    /** How long a tool waits for a consumer group. The first consumer of a cluster waits for the offsets topic. */
+    static final int GROUP_MILLIS = 120_000;
+
+    /** An option of a console consumer that expects records. */
+    static final String READ_TIMEOUT = " --timeout-ms " + GROUP_MILLIS;
 
     private static final String CONTAINER = "client";
     private static final long USER = 1000;
@@ -188,8 +191,7 @@ final class KafkaClient {
                 .withName("LOG_DIR")
                 .withValue(WORK)
                 .endEnv()
-                .withNewResources()
-                .addToRequests("cpu", new Quantity("50m"))
+                .withNewResourcesLike(Requests.cpu())
                 .addToRequests("memory", new Quantity("256Mi"))
                 .addToLimits("memory", new Quantity("1Gi"))
                 .endResources()

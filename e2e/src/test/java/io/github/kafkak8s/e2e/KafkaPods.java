@@ -220,7 +220,7 @@ record KafkaPods(String namespace, String cluster) {
     /** Output of a script in the main container of a pod. */
     String run(String pod, String script) {
         String container = pod(pod).getSpec().getContainers().get(0).getName();
-        return Command.run(resource(pod), container, script, Duration.ofMinutes(5));
+        return Command.run(resource(pod), container, script, Waits.SHORT_STEP);
     }
 
     /** The number of brokers, those of all pools. */

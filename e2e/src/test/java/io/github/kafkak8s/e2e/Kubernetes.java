@@ -118,8 +118,11 @@ final class Kubernetes {
     /** Deletes the namespace, if there is one, with everything in it. */
     void deleteNamespace(String name) {
         assertThat(name).startsWith(PREFIX);
-        deleteStatefulSetsAndPods(name);
-        client.namespaces().withName(name).delete();
+        try {
+            deleteStatefulSetsAndPods(name);
+        } finally {
+            client.namespaces().withName(name).delete();
+        }
         client.namespaces().withName(name).waitUntilCondition(gone -> gone == null, 5, TimeUnit.MINUTES);
     }
 
@@ -132,7 +135,7 @@ final class Kubernetes {
         // period, so the garbage collector must not be first.
         var statefulSets = client.apps().statefulSets().inNamespace(namespace);
         statefulSets.withPropagationPolicy(DeletionPropagation.ORPHAN).delete();
-        Waits.await("no StatefulSet in " + namespace, Duration.ofMinutes(5))
+        Waits.await("no StatefulSet in " + namespace, Waits.SHORT_STEP)
                 .pollDelay(Duration.ZERO)
                 .until(() -> statefulSets.list().getItems().isEmpty());
 
@@ -148,7 +151,7 @@ final class Kubernetes {
                                 .withFinalizers()
                                 .endMetadata()
                                 .build()));
-        Waits.await("deleted pods of " + namespace, Duration.ofMinutes(5))
+        Waits.await("deleted pods of " + namespace, Waits.SHORT_STEP)
                 .pollDelay(Duration.ZERO)
                 .until(() -> Collections.disjoint(deleted, podIds(namespace)));
     }

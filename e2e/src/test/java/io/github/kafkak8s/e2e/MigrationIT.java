@@ -90,7 +90,9 @@ class MigrationIT {
                 + client.tool("kafka-topics.sh", "--describe --topic ledger")
                         .replaceAll("(?m)^\\s*Topic: ledger\\s+Partition.*$", "")
                 // By default, this tool gives up after five seconds.
-                + client.tool("kafka-consumer-groups.sh", "--describe --group readers --offsets --timeout 120000")
+                + client.tool(
+                                "kafka-consumer-groups.sh",
+                                "--describe --group readers --offsets --timeout " + KafkaClient.GROUP_MILLIS)
                         .replaceAll("(?m)^(\\S+ +\\S+ +\\d+ +\\d+).*$", "$1");
         return found.lines()
                 .map(String::strip)

@@ -18,7 +18,6 @@ import io.github.kafkak8s.yaml.Part;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
@@ -127,7 +126,7 @@ class PodOptionsIT {
     /** A server logs an exception if a client announces a request that is too large. All lines after the first in JSON must be JSON. */
     private void awaitStackTrace(String pod, int port, String... field) {
         cluster.run(pod, "bash -c 'printf zzzzzzzz >/dev/tcp/127.0.0.1/" + port + "'");
-        Waits.await("a stack trace in JSON", Duration.ofMinutes(5))
+        Waits.await("a stack trace in JSON", Waits.SHORT_STEP)
                 .untilAsserted(() -> assertThat(shell.run("kubectl logs -n " + NAMESPACE + " " + pod)
                                 .lines()
                                 .dropWhile(line -> !line.startsWith("{"))

@@ -11,7 +11,6 @@ import io.fabric8.kubernetes.client.dsl.PodResource;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -145,8 +144,8 @@ final class Prometheus {
     }
 
     private Object data(String request, String field) {
-        String answer = Command.run(
-                pod(), NAME, "wget -qO- 'http://localhost:9090/api/v1/" + request + "'", Duration.ofMinutes(5));
+        String answer =
+                Command.run(pod(), NAME, "wget -qO- 'http://localhost:9090/api/v1/" + request + "'", Waits.SHORT_STEP);
         return ((Map<?, ?>) Serialization.unmarshal(answer, Map.class).get("data")).get(field);
     }
 

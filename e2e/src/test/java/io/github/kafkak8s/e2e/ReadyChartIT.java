@@ -3,7 +3,6 @@ package io.github.kafkak8s.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -135,7 +134,7 @@ class ReadyChartIT {
 
         helm.rollback(4);
         cluster.awaitReady();
-        Waits.await("a partition that rejects writes", Duration.ofMinutes(5))
+        Waits.await("a partition that rejects writes", Waits.SHORT_STEP)
                 .untilAsserted(() -> assertThat(client.tool("kafka-topics.sh", "--describe --under-min-isr-partitions"))
                         .containsPattern("Topic: late\\s+Partition: 1"));
 

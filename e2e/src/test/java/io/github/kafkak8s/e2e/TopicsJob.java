@@ -21,7 +21,7 @@ record TopicsJob(KafkaPods cluster) {
     /** Deletes those that ran, as the review page says, so that the same one can run again. */
     void forget() {
         jobs().forEach(job -> Kubernetes.get().client().resource(job).delete());
-        Waits.await("the end of old Jobs", Duration.ofMinutes(5)).until(() -> jobs().isEmpty() && pods().isEmpty());
+        Waits.await("the end of old Jobs", Waits.SHORT_STEP).until(() -> jobs().isEmpty() && pods().isEmpty());
     }
 
     /** Waits until it has ended, and returns what its last pod wrote. */

@@ -7,7 +7,6 @@ import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.dsl.Resource;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
@@ -74,7 +73,7 @@ class UpgradeGuardIT {
     @Order(3)
     @DisplayName("pods without their StatefulSet are still guarded, then taken over")
     void orphansAreGuarded() {
-        Waits.await("three broker pods", Duration.ofMinutes(5)).until(() -> pod(2).get() != null);
+        Waits.await("three broker pods", Waits.SHORT_STEP).until(() -> pod(2).get() != null);
         String uid = uidOfFirstPod();
         brokers().withPropagationPolicy(DeletionPropagation.ORPHAN).delete();
 

@@ -7,6 +7,9 @@ import org.awaitility.core.ConditionFactory;
 
 /** How tests wait for a cluster. */
 final class Waits {
+    /** The limit of a step that takes seconds, and whose speed is not under test. Only a hang reaches it, even on a busy machine. */
+    static final Duration SHORT_STEP = Duration.ofMinutes(5);
+
     private Waits() {}
 
     /** A request that fails is asked again: an API server under load may be late. */
