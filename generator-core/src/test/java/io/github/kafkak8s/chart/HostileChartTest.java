@@ -126,7 +126,7 @@ class HostileChartTest {
     private static void offer(String text, Combination start, ChartFolder chart, Parity parity) throws IOException {
         Combination taken = start;
         // A map gets the text as a value and as a key. In one file, the refusal of one would hide the other.
-        List<Map<ChartValue, Object>> refused = List.of(new LinkedHashMap<>(), new LinkedHashMap<>());
+        Map<Integer, Map<ChartValue, Object>> refused = new TreeMap<>();
         for (ChartValue value : start.values()) {
             List<Object> settings = settings(value, text);
             for (int file = 0; file < settings.size(); file++) {
@@ -136,7 +136,8 @@ class HostileChartTest {
                 if (isAllowed && isValid(taken.with(value, setting))) {
                     taken = taken.with(value, setting);
                 } else if (!isAllowed || !isValid(start.with(value, setting))) {
-                    refused.get(file).put(value, setting);
+                    refused.computeIfAbsent(file, first -> new LinkedHashMap<>())
+                            .put(value, setting);
                 }
             }
         }
@@ -144,10 +145,8 @@ class HostileChartTest {
         boolean isTaken = parity.compareWithSchema(taken);
         parity.assertParity();
         assertThat(isTaken).as(taken.toString()).isTrue();
-        for (Map<ChartValue, Object> file : refused) {
-            if (!file.isEmpty()) {
-                assertRefused(file, start, chart);
-            }
+        for (Map<ChartValue, Object> file : refused.values()) {
+            assertRefused(file, start, chart);
         }
     }
 
