@@ -17,7 +17,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -38,9 +37,6 @@ public final class ProgramPacker {
     /** Each program's package, and the jars that the program may use. The sidecar runs in the JMX exporter's image. */
     private static final Map<String, List<String>> LIBRARIES = Map.of(
             "mirror", IN_KAFKA_IMAGES, "node", IN_KAFKA_IMAGES, "provisioner", IN_KAFKA_IMAGES, "sidecar", List.of());
-
-    /** The programs whose jars also hold the package {@code admin}. */
-    private static final Set<String> WITH_ADMIN = Set.of("node", "provisioner");
 
     /** A zip file stores local time, without a zone. */
     private static final long TIME = LocalDateTime.of(1980, 2, 1, 12, 0)
@@ -67,7 +63,8 @@ public final class ProgramPacker {
     public static byte[] jar(Path sources, String program) throws IOException {
         Path classes = Files.createTempDirectory(program);
         try {
-            for (String name : WITH_ADMIN.contains(program) ? List.of("admin", program) : List.of(program)) {
+            boolean usesKafka = LIBRARIES.get(program).equals(IN_KAFKA_IMAGES);
+            for (String name : usesKafka ? List.of("admin", program) : List.of(program)) {
                 compile(sources.resolve("io/github/kafkak8s").resolve(name), classPath(program), classes);
             }
             return pack(files(classes));

@@ -58,4 +58,9 @@ public final class Answers {
         }
         return chunks;
     }
+
+    /** Splits topics into chunks of 500, so that no response about them exceeds a few megabytes. */
+    public static List<List<String>> chunksOfTopics(Collection<String> topics) {
+        return chunks(topics, topic -> RECORDS / 500);
+    }
 }

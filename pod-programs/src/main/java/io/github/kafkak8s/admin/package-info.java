@@ -1,2 +1,2 @@
-/** How the programs use Kafka's Admin API. It is no program itself: the jars of {@code node} and {@code provisioner} include it. */
+/** How the programs use Kafka's Admin API. It is no program itself: the jar of each program that uses Kafka includes it. */
 package io.github.kafkak8s.admin;

@@ -1,12 +1,12 @@
 package io.github.kafkak8s.mirror;
 
+import io.github.kafkak8s.admin.ClusterMetadata;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -54,8 +54,12 @@ final class Cluster implements AutoCloseable {
 
     /** All topics except Kafka's internal topics. */
     SortedMap<String, TopicDescription> topics() {
-        Set<String> names = answer(admin.listTopics().names());
-        return new TreeMap<>(answer(admin.describeTopics(names).allTopicNames()));
+        return ask(() -> {
+            SortedMap<String, TopicDescription> topics = new TreeMap<>();
+            new ClusterMetadata(admin, patience).forEachTopic(topic -> topics.put(topic.name(), topic));
+            topics.values().removeIf(TopicDescription::isInternal);
+            return topics;
+        });
     }
 
     String id() {

@@ -221,8 +221,8 @@ final class EmptyDisk {
     /** Kafka elects only a replica that was in sync last. So a partition is safe when it has a leader, and this broker is not in sync. */
     private Optional<Integer> afterOtherLeaders(Replication kafka, Map<Integer, Greeting> recent)
             throws IOException, ExecutionException, InterruptedException {
-        Map<Integer, Node> running = kafka.admin().describeCluster().nodes().get().stream()
-                .collect(Collectors.toMap(Node::id, broker -> broker));
+        Map<Integer, Node> running =
+                kafka.metadata().brokers().stream().collect(Collectors.toMap(Node::id, broker -> broker));
         Set<Integer> empty = Stream.concat(
                         recent.values().stream()
                                 .filter(other -> !other.hasPartitions())

@@ -1,6 +1,6 @@
 package io.github.kafkak8s.node;
 
-import io.github.kafkak8s.admin.TopicMetadata;
+import io.github.kafkak8s.admin.ClusterMetadata;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -83,11 +83,16 @@ record Replication(Admin admin) implements AutoCloseable {
         return admin.listPartitionReassignments().reassignments().get();
     }
 
-    /** Keeps only the wanted partitions. It does not wait for a broker without metadata, because the callers ask again with a new client. */
+    /** The metadata, without patience: all callers ask again with a new client. */
+    ClusterMetadata metadata() {
+        return new ClusterMetadata(admin, Duration.ZERO);
+    }
+
+    /** Keeps only the wanted partitions in memory. */
     List<Partition> partitions(Predicate<Partition> wanted) {
         List<Partition> found = new ArrayList<>();
-        new TopicMetadata(admin, Duration.ZERO)
-                .forEach(topic -> topic.partitions().stream()
+        metadata()
+                .forEachTopic(topic -> topic.partitions().stream()
                         .map(info -> Partition.of(topic.name(), info))
                         .filter(wanted)
                         .forEach(found::add));

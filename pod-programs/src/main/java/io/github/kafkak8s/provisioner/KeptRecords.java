@@ -1,12 +1,12 @@
 package io.github.kafkak8s.provisioner;
 
 import io.github.kafkak8s.admin.Answers;
+import io.github.kafkak8s.admin.ClusterMetadata;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.common.config.ConfigResource;
@@ -23,11 +23,10 @@ final class KeptRecords {
     private final Map<String, String> defaults = new HashMap<>();
 
     /** Reads the defaults from one broker, since all brokers have the same defaults. */
-    KeptRecords(Admin admin) {
-        String id =
-                Answers.get(admin.describeCluster().nodes()).iterator().next().idString();
+    KeptRecords(ClusterMetadata metadata) {
+        String id = metadata.brokers().iterator().next().idString();
         Collection<ConfigResource> broker = List.of(new ConfigResource(ConfigResource.Type.BROKER, id));
-        Config config = Answers.get(admin.describeConfigs(broker).all())
+        Config config = Answers.get(metadata.admin().describeConfigs(broker).all())
                 .values()
                 .iterator()
                 .next();

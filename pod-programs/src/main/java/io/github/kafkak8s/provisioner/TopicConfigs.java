@@ -21,8 +21,6 @@ final class TopicConfigs {
     private static final Set<String> OTHERS = Set.of("partitions", "replication.factor", "deleted");
     /** The suffix of the settings that Kafka's tools set while they move partitions. */
     private static final String THROTTLED = ".replication.throttled.replicas";
-    /** The weight of a topic in a chunk, chosen so that no response exceeds a few megabytes. */
-    private static final int RECORDS_OF_A_TOPIC = 10;
 
     private final Admin admin;
     private final Topics topics;
@@ -45,7 +43,7 @@ final class TopicConfigs {
     void provision(Map<String, Description> described) {
         Map<String, Collection<AlterConfigOp>> changes = new TreeMap<>();
         Map<String, String> lines = new TreeMap<>();
-        for (List<String> chunk : Answers.chunks(described.keySet(), name -> RECORDS_OF_A_TOPIC)) {
+        for (List<String> chunk : Answers.chunksOfTopics(described.keySet())) {
             List<ConfigResource> request = new ArrayList<>();
             for (String name : chunk) {
                 request.add(resource(name));
@@ -119,7 +117,7 @@ final class TopicConfigs {
         if (!KeptRecords.KEYS.contains(entry.name())) {
             return true;
         }
-        kept = kept == null ? new KeptRecords(admin) : kept;
+        kept = kept == null ? new KeptRecords(topics.metadata()) : kept;
         String less = kept.lessThan(entry.name(), entry.value());
         if (less != null) {
             topics.problem(

@@ -4,7 +4,7 @@ import static io.github.kafkak8s.admin.Answers.chunks;
 import static io.github.kafkak8s.admin.Answers.get;
 
 import io.github.kafkak8s.admin.Answers;
-import io.github.kafkak8s.admin.TopicMetadata;
+import io.github.kafkak8s.admin.ClusterMetadata;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -74,7 +74,7 @@ final class Topics {
 
     private void provisionOnce(List<Description> described) {
         outdated = false;
-        Set<String> names = new TopicMetadata(admin, Duration.ofNanos(PATIENCE)).names();
+        Set<String> names = metadata().topics();
         Map<String, Description> kept = new TreeMap<>();
         List<Description> missing = new ArrayList<>();
         Map<String, String> deleted = new TreeMap<>();
@@ -173,6 +173,11 @@ final class Topics {
                 }
             }
         }
+    }
+
+    /** The metadata, with the patience that is left. */
+    ClusterMetadata metadata() {
+        return new ClusterMetadata(admin, Duration.ofNanos(end - System.nanoTime()));
     }
 
     void problem(String topic, String sentence) {

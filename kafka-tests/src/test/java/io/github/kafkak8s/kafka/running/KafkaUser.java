@@ -1,5 +1,6 @@
 package io.github.kafkak8s.kafka.running;
 
+import io.github.kafkak8s.admin.ClusterMetadata;
 import java.io.IOException;
 import java.io.StringReader;
 import java.time.Duration;
@@ -134,6 +135,12 @@ final class KafkaUser {
                 new AccessControlEntry("User:" + user, "*", AclOperation.READ, AclPermissionType.ALLOW)));
     }
 
+    void allowDescribeCluster(String user) {
+        create(new AclBinding(
+                new ResourcePattern(ResourceType.CLUSTER, "kafka-cluster", PatternType.LITERAL),
+                new AccessControlEntry("User:" + user, "*", AclOperation.DESCRIBE, AclPermissionType.ALLOW)));
+    }
+
     /** Creates an ACL whose removal needs most options of kafka-acls. */
     void denyDescribeConfigs(String user, String host, String prefix) {
         create(new AclBinding(
@@ -174,6 +181,13 @@ final class KafkaUser {
     List<String> topics() {
         List<String> topics = new ArrayList<>();
         admin(admin -> topics.addAll(admin.listTopics().names().get()));
+        return topics;
+    }
+
+    /** The topics as the programs of the pods read them. */
+    List<String> checkedTopics() {
+        List<String> topics = new ArrayList<>();
+        admin(admin -> topics.addAll(new ClusterMetadata(admin, Duration.ZERO).topics()));
         return topics;
     }
 

@@ -85,6 +85,7 @@ class PasswordLoginTest {
             admin.setPassword("old", "secret", ScramMechanism.SCRAM_SHA_256);
             admin.setPassword("new", "secret");
             admin.allowRead("u0", "orders");
+            admin.allowDescribeCluster("u2");
             admin.waitForBroker();
 
             assertThat(admin.writes("orders")).isEqualTo(DONE);
@@ -97,6 +98,10 @@ class PasswordLoginTest {
             assertThat(user(at, "PLAIN", "x", "y").logsIn()).isEqualTo(REFUSED);
             assertThat(user(at, "PLAIN", "u0", ODD.get(0)).topics()).containsExactly("orders");
             assertThat(user(at, "PLAIN", "u1", ODD.get(1)).topics()).isEmpty();
+            assertThat(user(at, "PLAIN", "u1", ODD.get(1)).checkedTopics()).isEmpty();
+            assertThat(user(at, "PLAIN", "u2", ODD.get(2)).checkedTopics())
+                    .as("sees the logs, but no topic")
+                    .isEmpty();
             assertThat(user(at, "SCRAM-SHA-256", "old", "secret").logsIn()).isEqualTo(DONE);
             assertThat(user(at, "SCRAM-SHA-256", "old", "wrong").logsIn()).isEqualTo(REFUSED);
             assertThat(user(at, "SCRAM-SHA-512", "new", "secret").logsIn()).isEqualTo(DONE);

@@ -186,15 +186,16 @@ class TopicProvisioningTest {
     }
 
     @Test
-    void onlyDescribedTopicsAreDeleted() throws IOException, InterruptedException {
+    void onlyDescribedTopicsAreDeleted() throws Exception {
         described().topic("old").topic("foreign").run("apply");
-        Provisioning described = described().topic("old", "deleted=true");
+        Provisioning described = new Provisioning(folder, bootstrap, NO_API).topic("old", "deleted=true");
 
         assertThat(described.run("apply")).isEqualTo("""
                 topic old: deleted
                 done: 1 topic and 0 applications are as described, 1 change
                 exit code 0""");
         // Create the topic again at once, while ZooKeeper may still be deleting it.
+        replicas.await(() -> !replicas.exists("old"));
         assertThat(described().topic("old").topic("foreign").run("apply")).isEqualTo("""
                 topic old: created
                 done: 2 topics and 0 applications are as described, 1 change

@@ -3,6 +3,7 @@ package io.github.kafkak8s.provisioner.replicas;
 import static io.github.kafkak8s.admin.Answers.get;
 
 import io.github.kafkak8s.admin.Answers;
+import io.github.kafkak8s.admin.ClusterMetadata;
 import io.github.kafkak8s.provisioner.Report;
 import io.github.kafkak8s.provisioner.replicas.ReplicaPlan.Partition;
 import java.util.ArrayList;
@@ -32,12 +33,14 @@ final class BrokerStates {
     private static final String ALL = "*";
     private static final long PAUSE_MILLIS = 1_000;
 
+    private final ClusterMetadata metadata;
     private final Admin admin;
     private final Report report;
     private final long patience;
 
-    BrokerStates(Admin admin, Report report, int patienceSeconds) {
-        this.admin = admin;
+    BrokerStates(ClusterMetadata metadata, Report report, int patienceSeconds) {
+        this.metadata = metadata;
+        this.admin = metadata.admin();
         this.report = report;
         // A broker has this long to stop.
         this.patience = TimeUnit.SECONDS.toNanos(5L * patienceSeconds);
@@ -157,7 +160,7 @@ final class BrokerStates {
 
     Set<Integer> running() {
         Set<Integer> running = new TreeSet<>();
-        get(admin.describeCluster().nodes()).forEach(node -> running.add(node.id()));
+        metadata.brokers().forEach(node -> running.add(node.id()));
         return running;
     }
 

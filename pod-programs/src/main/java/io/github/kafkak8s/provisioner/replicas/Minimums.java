@@ -92,7 +92,7 @@ final class Minimums {
     }
 
     private void each(Collection<String> topics, BiConsumer<String, Config> action) {
-        for (List<String> some : Answers.chunks(topics, topic -> 10)) {
+        for (List<String> some : Answers.chunksOfTopics(topics)) {
             var answers = admin.describeConfigs(
                             some.stream().map(ConfigChanges::topic).toList(),
                             new DescribeConfigsOptions().includeSynonyms(true))

@@ -3,7 +3,7 @@ package io.github.kafkak8s.provisioner.replicas;
 import static io.github.kafkak8s.admin.Answers.get;
 
 import io.github.kafkak8s.admin.Answers;
-import io.github.kafkak8s.admin.TopicMetadata;
+import io.github.kafkak8s.admin.ClusterMetadata;
 import io.github.kafkak8s.provisioner.ProvisioningException;
 import io.github.kafkak8s.provisioner.Report;
 import io.github.kafkak8s.provisioner.replicas.ReplicaPlan.Partition;
@@ -46,7 +46,7 @@ public final class ReplicaMoves {
     private final Path topics;
     private final int patienceSeconds;
     private final long patience;
-    private final TopicMetadata metadata;
+    private final ClusterMetadata metadata;
     private final Throttle throttle;
     private final Minimums minimums;
     private final BrokerStates states;
@@ -62,10 +62,10 @@ public final class ReplicaMoves {
         this.patienceSeconds = patienceSeconds;
         // A broker can take a long time to recover its logs.
         this.patience = TimeUnit.SECONDS.toNanos(15L * patienceSeconds);
-        this.metadata = new TopicMetadata(admin, Duration.ofSeconds(patienceSeconds));
+        this.metadata = new ClusterMetadata(admin, Duration.ofSeconds(patienceSeconds));
         this.throttle = new Throttle(admin);
         this.minimums = new Minimums(admin, report);
-        this.states = new BrokerStates(admin, report, patienceSeconds);
+        this.states = new BrokerStates(metadata, report, patienceSeconds);
     }
 
     public void run() throws InterruptedException {
@@ -113,7 +113,7 @@ public final class ReplicaMoves {
                 reportLeaderless(partitions);
             }
         }
-        throttle.remove(states.running(), metadata.names());
+        throttle.remove(states.running(), metadata.topics());
         states.release(described, this::partitions);
     }
 
@@ -246,7 +246,7 @@ public final class ReplicaMoves {
 
     private List<Partition> partitions() {
         List<Partition> partitions = new ArrayList<>();
-        metadata.forEach(topic -> topic.partitions()
+        metadata.forEachTopic(topic -> topic.partitions()
                 .forEach(partition -> partitions.add(new Partition(
                         topic.name(),
                         partition.partition(),

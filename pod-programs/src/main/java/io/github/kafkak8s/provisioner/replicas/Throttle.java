@@ -86,7 +86,7 @@ final class Throttle {
         for (int broker : brokers) {
             changes.put(broker(broker), delete(RATES));
         }
-        for (List<String> some : Answers.chunks(topics, topic -> 10)) {
+        for (List<String> some : Answers.chunksOfTopics(topics)) {
             admin.describeConfigs(some.stream().map(ConfigChanges::topic).toList())
                     .values()
                     .forEach((topic, answer) -> {

@@ -1,18 +1,20 @@
 package io.github.kafkak8s.kafka.running;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
-import io.github.kafkak8s.admin.TopicMetadata;
+import io.github.kafkak8s.admin.ClusterMetadata;
 import io.github.kafkak8s.kafka.KafkaJars;
 import io.github.kafkak8s.model.Brokers;
 import io.github.kafkak8s.model.KafkaCluster;
 import io.github.kafkak8s.model.KafkaVersion;
 import io.github.kafkak8s.model.ZooKeeper;
 import io.github.kafkak8s.node.NodeTool;
-import java.io.OutputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
+import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,6 +24,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ListTopicsResult;
+import org.apache.kafka.clients.admin.NewTopic;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.RepeatedTest;
@@ -33,7 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Two brokers with ZooKeeper. One has just registered, and has no metadata, because the controller cannot reach it. */
 @Tag("zookeeper")
-class TopicMetadataTest {
+class ClusterMetadataTest {
     private static final int INFORMED = 0;
     private static final int UNINFORMED = 100;
 
@@ -83,9 +87,11 @@ class TopicMetadataTest {
     @RepeatedTest(10)
     void theOnlyReplicaInSyncIsNeverReplaceable() throws Exception {
         List<String> command = List.of("replaceable", "--bootstrap-server", bootstrap, "--id", "" + INFORMED);
+        ByteArrayOutputStream output = new ByteArrayOutputStream();
 
-        assertThat(NodeTool.run(command, new PrintStream(OutputStream.nullOutputStream())))
-                .isOne();
+        assertThat(NodeTool.run(command, new PrintStream(output, true, UTF_8))).isOne();
+        assertThat(output.toString(UTF_8))
+                .containsAnyOf("still needed for the partition orders-0", "a broker has no metadata yet");
     }
 
     @Test
@@ -95,7 +101,7 @@ class TopicMetadataTest {
                     .as("Kafka's own answer")
                     .isEmpty();
 
-            assertThatThrownBy(new TopicMetadata(admin, Duration.ZERO)::names)
+            assertThatThrownBy(new ClusterMetadata(admin, Duration.ZERO)::topics)
                     .hasMessage("a broker has no metadata yet");
         }
     }
@@ -104,30 +110,58 @@ class TopicMetadataTest {
     @ValueSource(strings = {"listTopics", "describeTopics"})
     void oneAnswerOfThatBrokerHidesNoTopic(String request) throws Exception {
         assertThatThrownBy(() -> topicsAfterWrongAnswer(request, Duration.ZERO))
-                .hasMessageMatching("a broker (lists no topics yet, but broker \\d+ has partitions"
-                        + "|does not know the topic orders yet)");
+                .hasMessageMatching(
+                        "a broker (lists no topics, but broker \\d+ has a log of|does not know the topic) .+");
         assertThat(topicsAfterWrongAnswer(request, Patience.EXPECTED.duration()))
                 .containsExactly("orders");
     }
 
+    @Test
+    void aTopicThatIsDeletedMeanwhileIsLeftOut() throws Exception {
+        try (Admin admin = askingOnly(INFORMED);
+                PlacedReplicas replicas = new PlacedReplicas(bootstrap)) {
+            admin.createTopics(List.of(new NewTopic("old", Map.of(0, List.of(INFORMED)))))
+                    .all()
+                    .get();
+            replicas.await(() -> admin.listTopics().names().get().contains("old"));
+            ListTopicsResult outdated = admin.listTopics();
+            assertThat(outdated.names().get()).contains("old");
+            admin.deleteTopics(List.of("old")).all().get();
+            replicas.await(() -> !admin.listTopics().names().get().contains("old"));
+
+            assertThat(topics("listTopics", (method, arguments) -> outdated, Duration.ZERO))
+                    .containsExactly("orders");
+        }
+    }
+
     /** Reads the topics, while the broker without metadata answers the first request of one kind. */
     private static List<String> topicsAfterWrongAnswer(String request, Duration patience) throws Exception {
+        try (Admin uninformed = askingOnly(UNINFORMED)) {
+            return topics(request, (method, arguments) -> method.invoke(uninformed, arguments), patience);
+        }
+    }
+
+    /** Reads the topics from the broker that has metadata, except for the first request of one kind. */
+    private static List<String> topics(String request, Answer first, Duration patience) throws Exception {
         try (Admin informed = askingOnly(INFORMED);
-                Admin uninformed = askingOnly(UNINFORMED);
                 Admin directed = askingOnly(INFORMED)) {
             AtomicInteger asked = new AtomicInteger();
             Admin mixed = (Admin) Proxy.newProxyInstance(
                     Admin.class.getClassLoader(), new Class<?>[] {Admin.class}, (proxy, method, arguments) -> {
                         if (method.getName().equals(request) && asked.getAndIncrement() == 0) {
-                            return method.invoke(uninformed, arguments);
+                            return first.to(method, arguments);
                         }
                         return method.invoke(
                                 method.getName().equals("describeLogDirs") ? directed : informed, arguments);
                     });
             List<String> topics = new ArrayList<>();
-            new TopicMetadata(mixed, patience).forEach(topic -> topics.add(topic.name()));
+            new ClusterMetadata(mixed, patience).forEachTopic(topic -> topics.add(topic.name()));
             return topics;
         }
+    }
+
+    private interface Answer {
+        Object to(Method method, Object[] arguments) throws ReflectiveOperationException;
     }
 
     /** A client keeps asking the only broker to which it has a connection. */

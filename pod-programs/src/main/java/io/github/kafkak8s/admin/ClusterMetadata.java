@@ -12,25 +12,36 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ListTopicsOptions;
-import org.apache.kafka.clients.admin.LogDirDescription;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.Node;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.AuthorizationException;
+import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
 /**
- * Reads all topics, including the internal ones. The Admin client asks any registered broker. With ZooKeeper, a broker registers before the
- * controller has sent it the topics, and until then it answers as if there were none.
+ * Reads the brokers and all topics, including the internal ones. The Admin client asks any registered broker. With ZooKeeper, a broker
+ * registers before the controller has sent it the metadata, and until then it answers as if the cluster were empty.
  *
  * @param patience how long to ask again before such an answer becomes a {@link KafkaException}
  */
-public record TopicMetadata(Admin admin, Duration patience) {
-    /** The weight of a topic in a chunk, chosen so that no response exceeds a few megabytes. */
-    private static final int RECORDS_OF_A_TOPIC = 10;
-
+public record ClusterMetadata(Admin admin, Duration patience) {
     private static final long PAUSE_MILLIS = 1_000;
 
-    public SortedSet<String> names() {
+    /** The brokers that run. There is at least one. */
+    public Collection<Node> brokers() {
+        long start = System.nanoTime();
+        while (true) {
+            Collection<Node> brokers = get(admin.describeCluster().nodes());
+            if (!brokers.isEmpty()) {
+                return brokers;
+            }
+            pauseOrFail(start, "a broker has no metadata yet");
+        }
+    }
+
+    public SortedSet<String> topics() {
         long start = System.nanoTime();
         while (true) {
             SortedSet<String> names = new TreeSet<>(get(
@@ -44,11 +55,11 @@ public record TopicMetadata(Admin admin, Duration patience) {
     }
 
     /** Describes each topic once, except those that somebody deletes meanwhile. Only a chunk of the topics is in memory at a time. */
-    public void forEach(Consumer<TopicDescription> action) {
+    public void forEachTopic(Consumer<TopicDescription> action) {
         long start = System.nanoTime();
-        SortedSet<String> unknown = describe(names(), action);
+        SortedSet<String> unknown = describe(topics(), action);
         while (!unknown.isEmpty()) {
-            unknown.retainAll(names());
+            unknown.retainAll(topics());
             if (!unknown.isEmpty()) {
                 pauseOrFail(start, "a broker does not know the topic " + unknown.first() + " yet");
                 unknown = describe(unknown, action);
@@ -59,7 +70,7 @@ public record TopicMetadata(Admin admin, Duration patience) {
     /** Returns the topics that the answering broker does not know. */
     private SortedSet<String> describe(Collection<String> topics, Consumer<TopicDescription> action) {
         SortedSet<String> unknown = new TreeSet<>();
-        for (List<String> chunk : Answers.chunks(topics, topic -> RECORDS_OF_A_TOPIC)) {
+        for (List<String> chunk : Answers.chunksOfTopics(topics)) {
             new TreeMap<>(admin.describeTopics(chunk).topicNameValues()).forEach((name, answer) -> {
                 try {
                     action.accept(get(answer));
@@ -73,19 +84,30 @@ public record TopicMetadata(Admin admin, Duration patience) {
 
     /** What contradicts an empty list of topics. Each broker reports its own logs, even without metadata. */
     private Optional<String> doubtOfNoTopics() {
-        Collection<Node> brokers = get(admin.describeCluster().nodes());
-        if (brokers.isEmpty()) {
-            return Optional.of("a broker has no metadata yet");
-        }
-        for (Node broker : brokers) {
-            var folders = admin.describeLogDirs(List.of(broker.id())).descriptions();
-            for (LogDirDescription folder : get(folders.get(broker.id())).values()) {
-                if (!folder.replicaInfos().isEmpty()) {
-                    return Optional.of("a broker lists no topics yet, but broker " + broker.id() + " has partitions");
+        try {
+            for (Node broker : brokers()) {
+                Optional<String> topic = topicOnDisk(broker.id());
+                if (topic.isPresent()) {
+                    // This throws if ACLs hide the topic.
+                    describe(List.of(topic.get()), description -> {});
+                    return Optional.of("a broker lists no topics, but broker " + broker.id() + " has a log of "
+                            + topic.get() + ". If that topic is deleted and no other exists, create any topic");
                 }
             }
+            return Optional.empty();
+        } catch (AuthorizationException e) {
+            // For a user with few permissions, an empty list can be right, and nothing can check it.
+            return Optional.empty();
+        } catch (TimeoutException e) {
+            return Optional.of("a broker lists no topics, and not all brokers answer");
         }
-        return Optional.empty();
+    }
+
+    private Optional<String> topicOnDisk(int broker) {
+        return get(admin.describeLogDirs(List.of(broker)).descriptions().get(broker)).values().stream()
+                .flatMap(folder -> folder.replicaInfos().keySet().stream())
+                .map(TopicPartition::topic)
+                .findAny();
     }
 
     private void pauseOrFail(long start, String reason) {
