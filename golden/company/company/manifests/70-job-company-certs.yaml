@@ -1,7 +1,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: company-certs-d2ea647e
+  name: company-certs-ce6e1fc8
   namespace: kafka
   annotations:
     argocd.argoproj.io/compare-options: IgnoreExtraneous

@@ -1,7 +1,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: company-replicas-f5177c4e
+  name: company-replicas-f355c04c
   namespace: kafka
   labels:
     app.kubernetes.io/component: topics

@@ -1,7 +1,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: company-topics-f255e31e
+  name: company-topics-431e976b
   namespace: kafka
   annotations:
     argocd.argoproj.io/compare-options: IgnoreExtraneous

@@ -1,7 +1,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: kafka-topics-aa1653cc
+  name: kafka-topics-0c458906
   namespace: kafka
   annotations:
     argocd.argoproj.io/compare-options: IgnoreExtraneous

@@ -1,7 +1,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: test-cluster-1-topics-aa0b6d9c
+  name: test-cluster-1-topics-1e59f88b
   namespace: default
   annotations:
     argocd.argoproj.io/compare-options: IgnoreExtraneous

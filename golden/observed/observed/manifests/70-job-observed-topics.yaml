@@ -1,7 +1,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: observed-topics-900ae715
+  name: observed-topics-d7930c54
   namespace: kafka
   annotations:
     argocd.argoproj.io/compare-options: IgnoreExtraneous

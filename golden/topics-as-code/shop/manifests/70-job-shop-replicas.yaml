@@ -1,7 +1,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: shop-replicas-efd228bb
+  name: shop-replicas-bba05377
   namespace: shop
   labels:
     app.kubernetes.io/component: topics

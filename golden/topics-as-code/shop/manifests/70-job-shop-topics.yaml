@@ -1,7 +1,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: shop-topics-848c444b
+  name: shop-topics-8fb7dc70
   namespace: shop
   annotations:
     argocd.argoproj.io/compare-options: IgnoreExtraneous

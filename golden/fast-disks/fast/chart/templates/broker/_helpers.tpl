@@ -411,6 +411,8 @@ asks_in_vain() {
   ! grep -qs '^log-closing' "/proc/$kafka"/task/*/comm ||
   answers localhost/9091 || return 1
   all=0 up=0 servers=$(sed -En 's/^(controller.quorum.voters|zookeeper.connect)=//p' "$config")
+# The next line restarts no pod when it changes.
+  answers localhost/9091 || servers=$(sed -n 's/^zookeeper.connect=//p' "$config")
   for server in $(echo "${servers%%/*}" | tr , ' '); do
     all=$((all + 1)) server=${server#*@}
     ! answers "${server%:*}/${server#*:}" || up=$((up + 1))

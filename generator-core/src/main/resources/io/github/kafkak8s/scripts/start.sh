@@ -83,6 +83,11 @@ asks_in_vain() {
 #@end
   answers localhost/@REPLICATION_PORT@ || return 1
   all=0 up=0 servers=$(sed -En 's/^(controller.quorum.voters|zookeeper.connect)=//p' "$config")
+#@if WITH_ZOOKEEPER
+#@ During the move to KRaft, the settings also list controllers. A broker with a closed port no longer needs them.
+@NO_RESTART@
+  answers localhost/@REPLICATION_PORT@ || servers=$(sed -n 's/^zookeeper.connect=//p' "$config")
+#@end
   for server in $(echo "${servers%%/*}" | tr , ' '); do
     all=$((all + 1)) server=${server#*@}
     ! answers "${server%:*}/${server#*:}" || up=$((up + 1))

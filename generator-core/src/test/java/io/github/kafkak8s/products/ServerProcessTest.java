@@ -130,6 +130,26 @@ class ServerProcessTest {
         assertThat(Files.readAllLines(root.resolve("looks"))).hasSizeBetween(59, 61);
     }
 
+    /** The way back from KRaft stops the controllers first. ZooKeeper stays for 40 looks. */
+    @Test
+    void aBrokerWithAClosedPortNeedsNoControllers() throws IOException, InterruptedException {
+        shell.program(SERVER, "trap '' TERM\n" + STARTS);
+        shell.program("sleep", """
+                echo >>ROOT/looks
+                [ "$(wc -l <ROOT/looks)" -lt 40 ] || echo localhost c-controller c-zookeeper >ROOT/gone
+                exec /bin/sleep 0.01""");
+        Files.writeString(root.resolve("gone"), "localhost c-controller");
+        KafkaCluster migrating = CLUSTER.version(KafkaVersion.V3_9_1)
+                .coordination(KRaft.migration(ZooKeeper.ensemble(3), KRaft.dedicated(3), KRaft.Phase.DUAL_WRITE));
+        Process process = shell.start(migrating, "start.sh", "c-broker-1");
+        awaitLine(process, "started");
+
+        process.destroy();
+
+        assertThat(process.waitFor()).isEqualTo(TERMINATED);
+        assertThat(Files.readAllLines(root.resolve("looks"))).hasSizeBetween(59, 61);
+    }
+
     private static void awaitLine(Process process, String line) throws IOException {
         BufferedReader output = process.inputReader();
         assertThat(output.readLine()).isEqualTo(line);
