@@ -37,9 +37,10 @@ class ArchitectureTest {
     static final class WithoutPodPrograms implements ImportOption {
         @Override
         public boolean includes(Location location) {
-            return Stream.of(ProgramJar.values())
-                    .noneMatch(program ->
-                            location.contains("/kafkak8s/" + program.file().replace(".jar", "/")));
+            Stream<String> programs =
+                    Stream.of(ProgramJar.values()).map(program -> program.file().replace(".jar", ""));
+            return Stream.concat(programs, Stream.of("admin"))
+                    .noneMatch(name -> location.contains("/kafkak8s/" + name + "/"));
         }
     }
 
