@@ -29,9 +29,11 @@ final class Load implements AutoCloseable {
      */
     static Load start(KafkaClient client, Topic topic, int number) {
         // Without linger.ms, each record is a request, and the brokers of a small machine have little CPU left to
-        // restart.
+        // restart. With several requests in flight, a new leader can accept a partition's second batch before its
+        // first, and then refuses the first until it expires (KAFKA-14359).
         client.run("printf '%s\\n' acks=all enable.idempotence=true retries=2147483647 request.timeout.ms=15000"
-                + " delivery.timeout.ms=300000 max.block.ms=120000 linger.ms=100 >" + CONFIG);
+                + " delivery.timeout.ms=300000 max.block.ms=120000 linger.ms=100"
+                + " max.in.flight.requests.per.connection=1 >" + CONFIG);
         client.login().ifPresent(file -> client.run("cat " + file + " >>" + CONFIG));
         // The tool of Kafka's own system tests: it says which records were acknowledged.
         Background producer = Background.start(
@@ -53,7 +55,10 @@ final class Load implements AutoCloseable {
     void stop() {
         awaitProgress();
         producer.stop();
-        assertThat(events(REFUSED)).as("records that were refused").isEmpty();
+        assertThat(events(REFUSED))
+                .as(() -> "records that were refused, first: "
+                        + client.run("grep -m 1 " + REFUSED + " " + producer.log() + " || true"))
+                .isEmpty();
         topic.written(events(ACKNOWLEDGED));
     }
 
