@@ -93,21 +93,12 @@ class ServerProcessTest {
     @Test
     void aBrokerWithoutAQuorumIsKilled() throws IOException, InterruptedException {
         shell.program(SERVER, "trap '' TERM\n" + STARTS);
-        shell.program("sleep", """
-                echo >>ROOT/looks
-                [ "$(wc -l <ROOT/looks)" -lt 40 ] || echo c-broker-0 c-broker-2 >ROOT/gone
-                exec /bin/sleep 0.01""");
         Files.writeString(root.resolve("gone"), "c-broker-2");
-        Process process = shell.start(CLUSTER, "start.sh", "c-broker-1");
-        awaitLine(process, "started");
 
-        process.destroy();
-
-        assertThat(process.waitFor()).isEqualTo(TERMINATED);
-        assertThat(Files.readAllLines(root.resolve("looks"))).hasSizeBetween(59, 61);
+        assertKilledOnlyAfter("echo c-broker-0 c-broker-2 >ROOT/gone", CLUSTER);
     }
 
-    /** The broker has closed its port. It writes its logs during 40 looks, and then waits for ZooKeeper. */
+    /** The broker has closed its port. It writes its logs, and then waits for ZooKeeper. */
     @Test
     void aBrokerWithoutZooKeeperIsKilledUnlessItClosesItsLogs() throws IOException, InterruptedException {
         shell.program(SERVER, """
@@ -115,33 +106,30 @@ class ServerProcessTest {
                 mkdir -p ROOT/proc/$$/task/1
                 echo log-closing-/va >ROOT/proc/$$/task/1/comm
                 """ + STARTS);
-        shell.program("sleep", """
-                echo >>ROOT/looks
-                [ "$(wc -l <ROOT/looks)" -lt 40 ] || rm -rf ROOT/proc
-                exec /bin/sleep 0.01""");
         Files.writeString(root.resolve("gone"), "localhost c-zookeeper");
-        Process process = shell.start(
-                CLUSTER.version(KafkaVersion.V3_9_1).coordination(ZooKeeper.ensemble(3)), "start.sh", "c-broker-1");
-        awaitLine(process, "started");
 
-        process.destroy();
-
-        assertThat(process.waitFor()).isEqualTo(TERMINATED);
-        assertThat(Files.readAllLines(root.resolve("looks"))).hasSizeBetween(59, 61);
+        assertKilledOnlyAfter(
+                "rm -rf ROOT/proc", CLUSTER.version(KafkaVersion.V3_9_1).coordination(ZooKeeper.ensemble(3)));
     }
 
-    /** The way back from KRaft stops the controllers first. ZooKeeper stays for 40 looks. */
+    /** The way back from KRaft stops the controllers first. */
     @Test
     void aBrokerWithAClosedPortNeedsNoControllers() throws IOException, InterruptedException {
         shell.program(SERVER, "trap '' TERM\n" + STARTS);
-        shell.program("sleep", """
-                echo >>ROOT/looks
-                [ "$(wc -l <ROOT/looks)" -lt 40 ] || echo localhost c-controller c-zookeeper >ROOT/gone
-                exec /bin/sleep 0.01""");
         Files.writeString(root.resolve("gone"), "localhost c-controller");
         KafkaCluster migrating = CLUSTER.version(KafkaVersion.V3_9_1)
                 .coordination(KRaft.migration(ZooKeeper.ensemble(3), KRaft.dedicated(3), KRaft.Phase.DUAL_WRITE));
-        Process process = shell.start(migrating, "start.sh", "c-broker-1");
+
+        assertKilledOnlyAfter("echo localhost c-controller c-zookeeper >ROOT/gone", migrating);
+    }
+
+    /** Stops a broker, and runs the command at the 40th look of start.sh. The kill must follow 20 looks later. */
+    private void assertKilledOnlyAfter(String command, KafkaCluster cluster) throws IOException, InterruptedException {
+        shell.program("sleep", """
+                echo >>ROOT/looks
+                [ "$(wc -l <ROOT/looks)" -lt 40 ] || %s
+                exec /bin/sleep 0.01""".formatted(command));
+        Process process = shell.start(cluster, "start.sh", "c-broker-1");
         awaitLine(process, "started");
 
         process.destroy();
