@@ -26,6 +26,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ListTopicsResult;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.common.errors.TimeoutException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.RepeatedTest;
@@ -117,6 +118,21 @@ class ClusterMetadataTest {
     }
 
     @Test
+    void anEmptyListIsNotBelievedWhileABrokerDoesNotAnswer() throws Exception {
+        try (Admin informed = askingOnly(INFORMED);
+                Admin uninformed = askingOnly(UNINFORMED)) {
+            Admin mixed = admin((method, arguments) -> switch (method.getName()) {
+                case "listTopics" -> method.invoke(uninformed, arguments);
+                case "describeLogDirs" -> throw new TimeoutException();
+                default -> method.invoke(informed, arguments);
+            });
+
+            assertThatThrownBy(new ClusterMetadata(mixed, Duration.ZERO)::topics)
+                    .hasMessage("a broker lists no topics, and not all brokers answer");
+        }
+    }
+
+    @Test
     void aTopicThatIsDeletedMeanwhileIsLeftOut() throws Exception {
         try (Admin admin = askingOnly(INFORMED);
                 PlacedReplicas replicas = new PlacedReplicas(bootstrap)) {
@@ -146,18 +162,23 @@ class ClusterMetadataTest {
         try (Admin informed = askingOnly(INFORMED);
                 Admin directed = askingOnly(INFORMED)) {
             AtomicInteger asked = new AtomicInteger();
-            Admin mixed = (Admin) Proxy.newProxyInstance(
-                    Admin.class.getClassLoader(), new Class<?>[] {Admin.class}, (proxy, method, arguments) -> {
-                        if (method.getName().equals(request) && asked.getAndIncrement() == 0) {
-                            return first.to(method, arguments);
-                        }
-                        return method.invoke(
-                                method.getName().equals("describeLogDirs") ? directed : informed, arguments);
-                    });
+            Admin mixed = admin((method, arguments) -> {
+                if (method.getName().equals(request) && asked.getAndIncrement() == 0) {
+                    return first.to(method, arguments);
+                }
+                return method.invoke(method.getName().equals("describeLogDirs") ? directed : informed, arguments);
+            });
             List<String> topics = new ArrayList<>();
             new ClusterMetadata(mixed, patience).forEachTopic(topic -> topics.add(topic.name()));
             return topics;
         }
+    }
+
+    private static Admin admin(Answer answer) {
+        return (Admin) Proxy.newProxyInstance(
+                Admin.class.getClassLoader(),
+                new Class<?>[] {Admin.class},
+                (proxy, method, arguments) -> answer.to(method, arguments));
     }
 
     private interface Answer {
