@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 class MirrorMakerTest {
     private static final String USER = "mirror";
     private static final String PASSWORD = " a\"b\\n 'c' ${oldenv:X}1 ü\r\n;\\\n";
+    private static final Pattern TIMEOUT = Pattern.compile("does not answer|not all brokers answer|returns no records");
 
     @TempDir
     private static Path folder;
@@ -135,9 +137,9 @@ class MirrorMakerTest {
         certified.file("etc/kafka-mirror/old-client/user.key", source.key());
 
         assertThat(pod.run("wait", PASSWORD)).endsWith("Equal: 5 topics and 2 consumer groups.\nexit code 0");
-        assertThat(pod.run("wait", "wrong"))
+        assertThat(answer(pod, "wait", "wrong"))
                 .matches("The old cluster at \\S+ refuses the login, [^\n]* invalid credentials [^\n]*\nexit code 2");
-        assertThat(certified.run("status", ""))
+        assertThat(answer(certified, "status", ""))
                 .isEqualTo("The old cluster lists no topic to copy. Check topics(...), and the ACLs of the user.\n"
                         + "Not equal.\nexit code 1");
     }
@@ -197,12 +199,15 @@ class MirrorMakerTest {
     @Order(6)
     void namesWhatMirrorMakerCannotCopy() throws Exception {
         copy.topic("strict", Map.of("message.timestamp.before.max.ms", "1000"));
-        for (String topic : List.of("strict", "device-heartbeats", "__own")) {
+        // Each new topic restarts MirrorMaker's task and so clears its failure. The failing topic must come last.
+        for (String topic : List.of("__own", "device-heartbeats", "strict")) {
             old.topic(topic, Map.of());
         }
         old.write("strict", 1000, List.of("from 1970"));
+        until(text -> text.contains("has failed"));
 
-        assertThat(until(text -> text.contains("has failed")))
+        // A comparison reads failures last. Only the next one shows that a refused record does not count as copied.
+        assertThat(status())
                 .contains(
                         "Warning: MirrorMaker treats these topics as internal, and does not copy them: __own.",
                         "MirrorMaker adds the prefix \"old.\" to the names of these topics: device-heartbeats.",
@@ -243,6 +248,17 @@ class MirrorMakerTest {
         assertThat(status())
                 .startsWith("MirrorMaker has copied from another cluster before")
                 .endsWith("exit code 2");
+    }
+
+    /** Repeats a command that timed out, because the script gives a cluster less time than a busy machine may need. */
+    private static String answer(MirrorShell shell, String command, String password)
+            throws IOException, InterruptedException {
+        long end = Patience.EXPECTED.deadline();
+        String output;
+        do {
+            output = shell.run(command, password);
+        } while (TIMEOUT.matcher(output).find() && System.nanoTime() < end);
+        return output;
     }
 
     private static String until(Predicate<String> expected) throws IOException, InterruptedException {

@@ -73,6 +73,10 @@ final class MirrorSide implements AutoCloseable {
         admin.createTopics(List.of(new NewTopic(name, 2, (short) 1).configs(settings)))
                 .all()
                 .get();
+        // The controller confirms a topic before the broker knows it.
+        while (!topics().contains(name)) {
+            Thread.sleep(20);
+        }
     }
 
     Set<String> topics() throws ExecutionException, InterruptedException {
@@ -91,7 +95,8 @@ final class MirrorSide implements AutoCloseable {
     /** Writes a record in a transaction that stays open until {@link #end}. */
     void begin(String topic, String value) throws ExecutionException, InterruptedException {
         if (transactions == null) {
-            transactions = producer(Map.of("transactional.id", "test"));
+            transactions =
+                    producer(Map.of("transactional.id", "test", "transaction.timeout.ms", Patience.EXPECTED.millis()));
             transactions.initTransactions();
         }
         transactions.beginTransaction();

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -48,6 +49,9 @@ final class SecuredBroker implements AutoCloseable {
         settings.put("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer");
         settings.put("super.users", "User:ANONYMOUS");
         settings.put("group.initial.rebalance.delay.ms", "0");
+        // Tests write records with old timestamps, which a check of the retention would delete at a random step.
+        settings.put(
+                "log.initial.task.delay.ms", Long.toString(Duration.ofDays(1).toMillis()));
         for (String topic : new String[] {"offsets.topic", "share.coordinator.state.topic", "transaction.state.log"}) {
             settings.put(topic + ".num.partitions", "1");
             settings.put(topic + ".replication.factor", "1");
