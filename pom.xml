@@ -242,7 +242,7 @@
         <version>${commons.compress.version}</version>
       </dependency>
       <dependency>
-        <!-- Another version changes the programs' jars, so users' Jobs run again. The same holds for JZlib. -->
+        <!-- Another version changes the programs' jars, so users' Jobs run again. The same holds for JZlib and ASM. -->
         <groupId>org.eclipse.jdt</groupId>
         <artifactId>ecj</artifactId>
         <version>3.41.0</version>
@@ -251,6 +251,11 @@
         <groupId>com.jcraft</groupId>
         <artifactId>jzlib</artifactId>
         <version>1.1.3</version>
+      </dependency>
+      <dependency>
+        <groupId>org.ow2.asm</groupId>
+        <artifactId>asm</artifactId>
+        <version>9.10.1</version>
       </dependency>
       <dependency>
         <!-- Not by its BOM, which Maven would read at every run of the plugin. -->

@@ -34,7 +34,6 @@
       <!-- Reads users' classes: see LostResults. -->
       <groupId>org.ow2.asm</groupId>
       <artifactId>asm</artifactId>
-      <version>9.10.1</version>
     </dependency>
     <dependency>
       <!-- Maven's colours, for the plan. -->

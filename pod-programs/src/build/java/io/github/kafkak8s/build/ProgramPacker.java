@@ -26,6 +26,13 @@ import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipArchiveOutputStream;
 import org.apache.commons.io.file.PathUtils;
 import org.eclipse.jdt.core.compiler.batch.BatchCompiler;
+import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.ClassVisitor;
+import org.objectweb.asm.ClassWriter;
+import org.objectweb.asm.FieldVisitor;
+import org.objectweb.asm.MethodVisitor;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.RecordComponentVisitor;
 
 /**
  * Compiles and packs the jar of each program. Users commit these jars in their manifests, so every machine must build the same bytes.
@@ -98,11 +105,40 @@ public final class ProgramPacker {
         try (Stream<Path> all = Files.walk(classes)) {
             for (Path file : all.filter(Files::isRegularFile).toList()) {
                 if (!file.endsWith("package-info.class")) {
-                    files.put(classes.relativize(file).toString().replace('\\', '/'), Files.readAllBytes(file));
+                    files.put(
+                            classes.relativize(file).toString().replace('\\', '/'), stripped(Files.readAllBytes(file)));
                 }
             }
         }
         return files;
+    }
+
+    /** Drops what only compilers and reflection read. A Helm release has room for 1 MiB, and contains node.jar once for each pool. */
+    private static byte[] stripped(byte[] compiled) {
+        ClassWriter writer = new ClassWriter(0);
+        ClassVisitor filter = new ClassVisitor(Opcodes.ASM9, writer) {
+            @Override
+            public void visitInnerClass(String name, String outerName, String innerName, int access) {}
+
+            @Override
+            public RecordComponentVisitor visitRecordComponent(String name, String descriptor, String signature) {
+                return null;
+            }
+
+            @Override
+            public FieldVisitor visitField(int access, String name, String descriptor, String signature, Object value) {
+                boolean isInlined = value != null && (access & Opcodes.ACC_STATIC) != 0;
+                return isInlined ? null : super.visitField(access, name, descriptor, null, value);
+            }
+
+            @Override
+            public MethodVisitor visitMethod(
+                    int access, String name, String descriptor, String signature, String[] exceptions) {
+                return super.visitMethod(access, name, descriptor, null, null);
+            }
+        };
+        new ClassReader(compiled).accept(filter, ClassReader.SKIP_DEBUG);
+        return writer.toByteArray();
     }
 
     private static byte[] pack(SortedMap<String, byte[]> files) throws IOException {
