@@ -60,12 +60,16 @@ abstract class HandWrittenLife {
         client = KafkaClient.startWith("docker.io/apache/kafka:4.4.0", new KafkaPods(namespace, "application"));
         topics(
                 login("shop"),
-                "--create --topic " + RunningApplication.TOPIC + " --partitions 6 --replication-factor " + brokers
-                        + " --config retention.ms=-1");
+                "--create --topic " + RunningApplication.TOPIC + " --partitions 6 --replication-factor "
+                        + replicationFactor() + " --config retention.ms=-1");
     }
 
     /** Creates what the manifests need beside the Secret. */
     void prepare() {}
+
+    int replicationFactor() {
+        return brokers;
+    }
 
     @AfterAll
     void cleanUp() {

@@ -62,6 +62,11 @@ final class RunningApplication implements AutoCloseable {
         await("flowing");
     }
 
+    /** The application's output, with the producer's warning about each write that it had to repeat. */
+    String log() {
+        return program.output();
+    }
+
     /** Ends it once the consumer has caught up. Fails if Kafka has refused a record. */
     Tally end() {
         String output = program.end();

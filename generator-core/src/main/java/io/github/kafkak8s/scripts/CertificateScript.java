@@ -66,7 +66,9 @@ public final class CertificateScript {
                 .with("DESCRIBE_REPLICATION", NodeTools.describeReplication(podSet))
                 .with("NO_RESTART", NoRestart.MARK)
                 .with("CONFIG_DIR", PodPaths.CONFIG_DIR)
-                .with("ASK_WHOLE", NodeTools.ask(podSet, "whole"))
+                .with("ASK_WHOLE", NodeTools.askCluster(podSet, "whole"))
+                .when("CONTROLLER", !broker)
+                .with("ASK_CONFIGURE", NodeTools.askCluster(podSet, "configure"))
                 .with("AND_SERVES_EACH", served(podSet, port))
                 .text();
     }

@@ -35,6 +35,11 @@ final class NodeTools {
         return tool(podSet, "kafka-run-class", server, "--id \"$id\"");
     }
 
+    /** Like {@link #ask}, for a command about the whole cluster. Of the controllers, only the leader answers, so a controller names all. */
+    static String askCluster(PodSet podSet, String command) {
+        return ask(podSet, command) + (podSet.kind() == PodSet.Kind.BROKER ? "" : " --peers \"$(peers)\"");
+    }
+
     /** The command that lists a broker's under-replicated partitions, or the lag of a controller's quorum. */
     static String describeReplication(PodSet podSet) {
         return podSet.kind() == PodSet.Kind.BROKER

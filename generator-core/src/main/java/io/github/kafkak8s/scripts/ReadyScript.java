@@ -21,7 +21,7 @@ public final class ReadyScript {
                 .with("IN_SYNC", SyncScripts.IN_SYNC)
                 .with("SILENT", SILENT)
                 .with("WAITING", GuardScript.WAITING)
-                .with("ASK_IN_SYNC", NodeTools.ask(podSet, "in-sync"))
+                .with("ASK_IN_SYNC", NodeTools.askCluster(podSet, "in-sync"))
                 .text();
     }
 }

@@ -12,6 +12,11 @@ configure() { @KAFKA_CONFIGS@ @BOOTSTRAP_OPTION@ "$host:@PORT@" --command-config
 #@else
 configure() { @KAFKA_CONFIGS@ @BOOTSTRAP_OPTION@ "$host:@PORT@"@LOGIN_OPTION@ --alter --entity-type brokers --entity-name "$id" "$@"; }
 #@end
+#@if CONTROLLER
+#@ Kafka's tools reach controllers only from metadata.version 3.7 on. The line above stays, because its removal would restart users' pods.
+@NO_RESTART@
+configure() (. @CONFIG_DIR@/functions.sh; @ASK_CONFIGURE@ "$@" >&2)
+#@end
 reread() { configure --add-config "$setting=PEM" && { sleep 5; configure --delete-config "$setting" || true; }; }
 # The certificates themselves: a change that Kafka refuses is only in its log.
 serves() {
@@ -27,12 +32,13 @@ turn() { time=$(date +%s); [ $((time / 600 % 1000)) -eq $((id % 1000)) ] && [ $(
 #@ whole succeeds while all replicas of the partitions, or all voters of the quorum, are in sync.
 #@if BROKER
 whole() { [ -z "$(timeout 50 @DESCRIBE_REPLICATION@ 2>/dev/null || echo unknown)" ]; }
-#@ kafka-topics.sh runs out of memory with thousands of topics. The line above stays, because its removal would restart users' pods.
-@NO_RESTART@
-whole() (. @CONFIG_DIR@/functions.sh; timeout 50 @ASK_WHOLE@ >/dev/null 2>&1)
 #@else
 whole() { timeout 50 @DESCRIBE_REPLICATION@ 2>/dev/null | awk '$7 == "Leader" { leader = 1 } $7 ~ /^(Leader|Follower)$/ && $4 >= 100 { behind = 1 } END { exit !leader || behind }'; }
 #@end
+#@ kafka-topics.sh runs out of memory with thousands of topics, and kafka-metadata-quorum.sh needs metadata.version 3.7.
+#@ The lines above stay, because their removal would restart users' pods.
+@NO_RESTART@
+whole() (. @CONFIG_DIR@/functions.sh; timeout 50 @ASK_WHOLE@ >/dev/null 2>&1)
 restart() {
   if whole; then
     echo "certificates.sh: restarts Kafka, whose connections to controllers have the old certificates."

@@ -11,9 +11,10 @@ import java.nio.ByteBuffer;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.protocol.Errors;
 
 /**
- * A connection to one node, for two requests of Kafka's protocol. The Admin client can send neither: it chooses the node itself, and
+ * A connection to one node, for the requests of Kafka's protocol that the Admin client cannot send: it chooses the node itself, and
  * asks only leaders for offsets.
  */
 final class Connection implements Closeable {
@@ -101,14 +102,39 @@ final class Connection implements Closeable {
         return new LogEnd(answer.getInt(start + 18), answer.getLong(start + 10));
     }
 
+    static ByteBuffer request(int key, int version) {
+        return request(key, version, "kafka-k8s-node");
+    }
+
     private static ByteBuffer request(int key, int version, String clientId) {
-        byte[] client = clientId.getBytes(UTF_8);
-        return ByteBuffer.allocate(512)
+        return ByteBuffer.allocate(MOST_BYTES)
                 .putShort((short) key)
                 .putShort((short) version)
                 .putInt(1)
-                .putShort((short) client.length)
-                .put(client);
+                .put(text(clientId));
+    }
+
+    /** A text as the older versions of requests encode it, after its length in two bytes. */
+    static byte[] text(String text) {
+        byte[] bytes = text.getBytes(UTF_8);
+        return ByteBuffer.allocate(Short.BYTES + bytes.length)
+                .putShort((short) bytes.length)
+                .put(bytes)
+                .array();
+    }
+
+    /** Returns the answer, positioned after its correlation id. */
+    ByteBuffer ask(ByteBuffer request) throws IOException {
+        send(request);
+        return ByteBuffer.wrap(receive()).position(Integer.BYTES);
+    }
+
+    /** Reads the error code at the answer's position. */
+    static void requireSuccess(ByteBuffer answer) throws IOException {
+        short code = answer.getShort();
+        if (code != 0) {
+            throw new IOException(Errors.forCode(code).name());
+        }
     }
 
     /** Sends the bytes before the buffer's position, after their number. */

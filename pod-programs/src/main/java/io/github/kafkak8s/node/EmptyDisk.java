@@ -13,7 +13,6 @@ import java.util.TreeSet;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apache.kafka.clients.admin.QuorumInfo;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.Node;
 
@@ -107,20 +106,16 @@ final class EmptyDisk {
                                     + " brokers' topics. If the cluster is not new, restore the disk of a controller",
                             "To start without topics");
         }
-        Optional<QuorumInfo> quorum = quorum(round);
+        Optional<Quorum> quorum = quorum(round);
         // Combined mode has no dynamic quorum. If this pod became ready, the update would go on to the real voters.
         // The result holds until the next answer, because a busy quorum can miss a request.
         if (node.isBroker() && quorum.isPresent()) {
-            mismatch = voters.mismatch(
-                    quorum.get().voters().stream()
-                            .map(QuorumInfo.ReplicaState::replicaId)
-                            .toList(),
-                    System.getenv().getOrDefault("ACCEPTED_VOTERS", ""));
+            mismatch = voters.mismatch(quorum.get().voters(), System.getenv().getOrDefault("ACCEPTED_VOTERS", ""));
         }
         if (mismatch.isPresent()) {
             return reportWait(mismatch.get());
         }
-        if (quorum.filter(this::isSafe).isPresent()) {
+        if (quorum.isPresent() && quorum.get().isSafeWithout(own.id())) {
             return asBroker(round, recent);
         }
         if ((asksAgain(round) || !voters.isNeeded(own, round)) && !mustVote(voters.absent(own, round))) {
@@ -142,14 +137,6 @@ final class EmptyDisk {
         return CONTROLLER_FIRST;
     }
 
-    /** Whether a majority without this voter has the leader's committed log. Only then can an empty voter do no harm. */
-    private boolean isSafe(QuorumInfo quorum) {
-        long complete = quorum.voters().stream()
-                .filter(voter -> voter.replicaId() != own.id() && voter.logEndOffset() >= quorum.highWatermark())
-                .count();
-        return quorum.highWatermark() > 0 && complete > quorum.voters().size() / 2;
-    }
-
     private boolean asksAgain(Peers.Round round) {
         if (!mayBeOnlyVoter(round)) {
             return false;
@@ -165,7 +152,7 @@ final class EmptyDisk {
     }
 
     /** The running quorum, as its leader describes it. Empty without a leader. */
-    private Optional<QuorumInfo> quorum(Peers.Round round) throws InterruptedException {
+    private Optional<Quorum> quorum(Peers.Round round) throws InterruptedException {
         List<String> running = running(round, node.isBroker() ? brokers.stream() : voters.others(own));
         // Without a leader, the request waits for its timeout. A leader needs the vote of another node.
         boolean mayHaveLeader = running(round, voters.others(own)).size()
@@ -173,9 +160,16 @@ final class EmptyDisk {
         if (running.isEmpty() || !(mayHaveLeader || mayBeOnlyVoter(round))) {
             return Optional.empty();
         }
-        try (Replication kafka = new Replication(login.admin(node.isBroker(), running))) {
+        if (!node.isBroker()) {
+            try (ActiveController leader = ActiveController.among(running, login)) {
+                return Optional.of(leader.quorum());
+            } catch (IOException noLeader) {
+                return Optional.empty();
+            }
+        }
+        try (Replication kafka = new Replication(login.admin(running))) {
             return mayHaveLeader
-                    ? Optional.of(kafka.quorum())
+                    ? Optional.of(kafka.quorum(ASKING.dividedBy(2)))
                     : Optional.of(kafka.quorum(Peers.MEMORY.dividedBy(2)))
                             .filter(quorum -> quorum.voters().size() == 1);
         } catch (ExecutionException | KafkaException noLeader) {
@@ -190,7 +184,7 @@ final class EmptyDisk {
         }
         List<String> running = running(round, brokers.stream());
         if (!running.isEmpty()) {
-            try (Replication kafka = new Replication(login.admin(true, running))) {
+            try (Replication kafka = new Replication(login.admin(running))) {
                 return afterOtherLeaders(kafka, recent);
             } catch (ExecutionException | KafkaException | IOException failed) {
                 return waitUnlessOverridden(

@@ -2,18 +2,30 @@ package io.github.kafkak8s.node;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import javax.net.ssl.SSLContext;
+import javax.security.auth.callback.Callback;
+import javax.security.auth.callback.NameCallback;
+import javax.security.auth.callback.PasswordCallback;
+import javax.security.sasl.Sasl;
+import javax.security.sasl.SaslClient;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AdminClientConfig;
+import org.apache.kafka.common.security.JaasContext;
+import org.apache.kafka.common.security.scram.internals.ScramSaslClientProvider;
 import org.apache.kafka.common.security.ssl.DefaultSslEngineFactory;
 
 /** The settings with which a pod connects to Kafka as the cluster itself. They are those of Kafka's tools in that pod. */
 final class Login {
+    private static final int SASL_HANDSHAKE = 17;
+    private static final int SASL_AUTHENTICATE = 36;
+
     private final Properties settings;
     private Optional<SSLContext> tls = Optional.empty();
 
@@ -37,11 +49,10 @@ final class Login {
         return new Login(settings);
     }
 
-    /** A client of brokers or of controllers. */
-    Admin admin(boolean areBrokers, List<String> addresses) {
+    Admin admin(List<String> brokers) {
         Properties all = new Properties();
         all.putAll(settings);
-        all.put(areBrokers ? "bootstrap.servers" : "bootstrap.controllers", String.join(",", addresses));
+        all.put("bootstrap.servers", String.join(",", brokers));
         return Admin.create(all);
     }
 
@@ -53,6 +64,45 @@ final class Login {
             tls = Optional.of(factory.sslContext());
         }
         return tls;
+    }
+
+    /** Logs in with PLAIN or SCRAM, if the listener requires a password. */
+    void authenticate(Connection connection) throws IOException {
+        if (!needsPassword()) {
+            return;
+        }
+        String mechanism = settings.getProperty("sasl.mechanism");
+        ScramSaslClientProvider.initialize();
+        SaslClient sasl =
+                Sasl.createSaslClient(new String[] {mechanism}, null, "kafka", "", Map.of(), this::credentials);
+        Connection.requireSuccess(
+                connection.ask(Connection.request(SASL_HANDSHAKE, 1).put(Connection.text(mechanism))));
+        byte[] token = sasl.evaluateChallenge(new byte[0]);
+        while (token != null) {
+            ByteBuffer answer = connection.ask(Connection.request(SASL_AUTHENTICATE, 0)
+                    .putInt(token.length)
+                    .put(token));
+            Connection.requireSuccess(answer);
+            // The error message is empty.
+            answer.getShort();
+            byte[] challenge = new byte[answer.getInt()];
+            answer.get(challenge);
+            token = sasl.isComplete() ? null : sasl.evaluateChallenge(challenge);
+        }
+    }
+
+    private void credentials(Callback[] questions) {
+        Map<String, ?> options = JaasContext.loadClientContext(new AdminClientConfig(settings).values())
+                .configurationEntries()
+                .get(0)
+                .getOptions();
+        for (Callback question : questions) {
+            if (question instanceof NameCallback name) {
+                name.setName((String) options.get("username"));
+            } else if (question instanceof PasswordCallback password) {
+                password.setPassword(((String) options.get("password")).toCharArray());
+            }
+        }
     }
 
     boolean needsPassword() {

@@ -66,18 +66,48 @@ public final class NodeTool {
                     .await(Connection.port(address));
         }
         Optional<String> problem;
-        try (Replication kafka = new Replication(login.admin(isBroker, List.of(address)))) {
-            problem = switch (command) {
-                case "in-sync" -> isBroker ? kafka.behind(id) : kafka.behindTheQuorum(id);
-                case "replaceable" -> kafka.needed(id);
-                case "whole" -> kafka.underReplicated();
-                default -> throw new IllegalArgumentException("Unknown command: " + command);
-            };
-        } catch (ExecutionException | KafkaException failed) {
+        try {
+            problem = isBroker
+                    ? askBroker(command, id, address, login)
+                    : askControllers(
+                            command,
+                            id,
+                            options,
+                            Stream.concat(Stream.of(address), others.stream()).toList(),
+                            login);
+        } catch (ExecutionException | KafkaException | IOException failed) {
             problem = Optional.of("Kafka does not answer: " + Replication.reason(failed));
         }
         problem.ifPresent(out::println);
         return problem.isPresent() ? 1 : 0;
+    }
+
+    private static Optional<String> askBroker(String command, int id, String address, Login login)
+            throws ExecutionException, InterruptedException {
+        try (Replication kafka = new Replication(login.admin(List.of(address)))) {
+            return switch (command) {
+                case "in-sync" -> kafka.behind(id);
+                case "replaceable" -> kafka.needed(id);
+                case "whole" -> kafka.underReplicated();
+                default -> throw new IllegalArgumentException("Unknown command: " + command);
+            };
+        }
+    }
+
+    private static Optional<String> askControllers(
+            String command, int id, Map<String, String> options, List<String> addresses, Login login)
+            throws IOException, InterruptedException {
+        try (ActiveController leader = ActiveController.among(addresses, login)) {
+            return switch (command) {
+                case "in-sync" -> leader.quorum().behind(id);
+                case "whole" -> leader.quorum().anyBehind();
+                case "configure" -> {
+                    leader.configure(id, options.getOrDefault("--add-config", options.get("--delete-config")));
+                    yield Optional.empty();
+                }
+                default -> throw new IllegalArgumentException("Unknown command: " + command);
+            };
+        }
     }
 
     /** Whether a node leaves a request unanswered while another node answers. If none answers, all are busy. */

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Predicate;
 import org.apache.kafka.clients.admin.Admin;
@@ -14,10 +15,8 @@ import org.apache.kafka.clients.admin.PartitionReassignment;
 import org.apache.kafka.clients.admin.QuorumInfo;
 import org.apache.kafka.common.TopicPartition;
 
-/** Asks Kafka which replicas and voters are in sync. An answer is the problem in one line, or empty if there is none. */
+/** Asks the brokers which replicas and voters are in sync. An answer is the problem in one line, or empty if there is none. */
 record Replication(Admin admin) implements AutoCloseable {
-    /** The quorum writes all the time, so a voter that has caught up may still lack a few records. */
-    private static final int MOST_LAG = 100;
 
     /** Names the partitions that a broker must still copy. */
     Optional<String> behind(int broker) throws ExecutionException, InterruptedException {
@@ -50,33 +49,17 @@ record Replication(Admin admin) implements AutoCloseable {
         return found.isEmpty() ? Optional.empty() : Optional.of(words + Partition.some(found));
     }
 
-    Optional<String> behindTheQuorum(int controller) throws ExecutionException, InterruptedException {
-        QuorumInfo quorum = quorum();
-        for (QuorumInfo.ReplicaState voter : quorum.voters()) {
-            if (voter.replicaId() == controller) {
-                return lag(quorum.highWatermark(), voter.logEndOffset());
-            }
-        }
-        return Optional.of("not yet in the quorum: its voters do not include " + controller);
-    }
-
-    /** @param logEnd negative if the leader has not heard from the voter */
-    static Optional<String> lag(long highWatermark, long logEnd) {
-        long lag = highWatermark - Math.max(0, logEnd);
-        return logEnd >= 0 && lag < MOST_LAG
-                ? Optional.empty()
-                : Optional.of("not yet in the quorum: " + lag + " records behind");
-    }
-
-    /** Only the leader of the quorum answers this. */
-    QuorumInfo quorum() throws ExecutionException, InterruptedException {
-        return admin.describeMetadataQuorum().quorumInfo().get();
-    }
-
-    QuorumInfo quorum(Duration timeout) throws ExecutionException, InterruptedException {
-        return admin.describeMetadataQuorum(new DescribeMetadataQuorumOptions().timeoutMs((int) timeout.toMillis()))
+    /** A broker forwards this request, and only the leader of the quorum answers it. */
+    Quorum quorum(Duration timeout) throws ExecutionException, InterruptedException {
+        QuorumInfo quorum = admin.describeMetadataQuorum(
+                        new DescribeMetadataQuorumOptions().timeoutMs((int) timeout.toMillis()))
                 .quorumInfo()
                 .get();
+        Map<Integer, Long> logEnds = new TreeMap<>();
+        for (QuorumInfo.ReplicaState voter : quorum.voters()) {
+            logEnds.put(voter.replicaId(), voter.logEndOffset());
+        }
+        return new Quorum(quorum.highWatermark(), logEnds);
     }
 
     Map<TopicPartition, PartitionReassignment> moves() throws ExecutionException, InterruptedException {

@@ -102,7 +102,7 @@ class CertificateReloadTest {
         }
     }
 
-    private static void await(String address, LocalCertificate certificate)
+    static void await(String address, LocalCertificate certificate)
             throws IOException, GeneralSecurityException, InterruptedException {
         long end = Patience.EXPECTED.deadline();
         while (!serves(address, certificate)) {

@@ -108,7 +108,7 @@ class NodeToolTest {
         }
     }
 
-    private static String run(String... arguments) throws IOException, InterruptedException {
+    static String run(String... arguments) throws IOException, InterruptedException {
         ByteArrayOutputStream output = new ByteArrayOutputStream();
         int exitCode = NodeTool.run(List.of(arguments), new PrintStream(output, true, StandardCharsets.UTF_8));
         return output.toString(StandardCharsets.UTF_8) + "exit code " + exitCode;
