@@ -55,6 +55,7 @@ final class DerivedValues {
             "guard.sh",
             "jmx-exporter.yaml",
             "ready.sh",
+            "refuse-copy.sh",
             "server.properties",
             "start.sh",
             "stop.sh",

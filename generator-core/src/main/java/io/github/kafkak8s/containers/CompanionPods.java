@@ -16,6 +16,7 @@ import io.github.kafkak8s.model.pod.EnvironmentSource;
 import io.github.kafkak8s.model.pod.ExtraContainer;
 import io.github.kafkak8s.model.pod.PodVolume;
 import io.github.kafkak8s.model.unit.Size;
+import io.github.kafkak8s.scripts.CopyScript;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -69,9 +70,16 @@ public final class CompanionPods {
     }
 
     public static SortedMap<String, String> files(Layout layout, Companion<?> companion) {
-        return companion instanceof MirrorMaker mirror
+        SortedMap<String, String> files = companion instanceof MirrorMaker mirror
                 ? MirrorPod.files(layout, mirror)
                 : new TreeMap<>(companion.files(DerivedAccess.of(layout, companion)));
+        // A sidecar finds the script among the broker's files.
+        if (!companion.isSidecar() && files.values().stream().anyMatch(text -> text.contains(CopyScript.FILE))) {
+            files.put(
+                    CopyScript.FILE,
+                    CopyScript.ofClients(layout.cluster(), Names.companion(layout.cluster(), companion.name())));
+        }
+        return files;
     }
 
     /** The Secrets that the user must create for companions, by name, each with its required keys. */

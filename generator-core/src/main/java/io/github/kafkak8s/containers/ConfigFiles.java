@@ -11,6 +11,7 @@ import io.github.kafkak8s.layout.RenderedFormat;
 import io.github.kafkak8s.model.Metrics;
 import io.github.kafkak8s.model.companion.Companion;
 import io.github.kafkak8s.scripts.CertificateScript;
+import io.github.kafkak8s.scripts.CopyScript;
 import io.github.kafkak8s.scripts.Functions;
 import io.github.kafkak8s.scripts.GuardScript;
 import io.github.kafkak8s.scripts.ReadyScript;
@@ -48,6 +49,7 @@ public final class ConfigFiles {
         files.put(RenderedFormat.FILE, () -> FactsFile.of(podSet));
         files.put("start.sh", () -> StartScripts.of(podSet));
         files.put(SyncScripts.STOP, () -> StopScript.of(podSet));
+        files.put(CopyScript.FILE, () -> CopyScript.ofServers(podSet));
         files.put(Functions.FILE, () -> Functions.of(podSet));
         if (podSet.mountsCertificates()) {
             files.put(CertificateScript.FILE, () -> CertificateScript.of(podSet));

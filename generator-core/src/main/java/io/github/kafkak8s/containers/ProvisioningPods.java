@@ -13,6 +13,7 @@ import io.github.kafkak8s.layout.PodNames;
 import io.github.kafkak8s.layout.PodPaths;
 import io.github.kafkak8s.layout.PodSet;
 import io.github.kafkak8s.layout.TlsSecret;
+import io.github.kafkak8s.model.KafkaCluster;
 import io.github.kafkak8s.model.LogFormat;
 import io.github.kafkak8s.model.LogLevel;
 import io.github.kafkak8s.model.companion.ClusterAccess;
@@ -22,6 +23,7 @@ import io.github.kafkak8s.model.pod.PodVolume;
 import io.github.kafkak8s.model.pod.Resources;
 import io.github.kafkak8s.model.unit.Cpu;
 import io.github.kafkak8s.model.unit.Size;
+import io.github.kafkak8s.scripts.CopyScript;
 import java.util.Comparator;
 import java.util.Set;
 import java.util.SortedMap;
@@ -55,7 +57,7 @@ public final class ProvisioningPods {
         return layout.cluster().name() + "-" + APPLICATIONS;
     }
 
-    /** The settings files next to the provisioner's jar, by file name. */
+    /** The files next to the provisioner's jar, by file name. */
     public static SortedMap<String, String> files(Layout layout) {
         SortedMap<String, String> files = new TreeMap<>();
         // While brokers start, Kafka's clients warn of each attempt to connect. The program itself prints text.
@@ -65,6 +67,11 @@ public final class ProvisioningPods {
         if (layout.hasLogins()) {
             files.put(AdminConfig.FILE, AdminConfig.of(layout.brokers()));
         }
+        KafkaCluster cluster = layout.cluster();
+        files.put(
+                CopyScript.FILE,
+                CopyScript.ofClients(
+                        cluster, Names.topics(cluster), Names.certificates(cluster), Names.testClients(cluster)));
         files.putAll(RebalancingFile.of(layout));
         files.putAll(FeaturesFile.of(layout));
         return files;
@@ -97,7 +104,7 @@ public final class ProvisioningPods {
     public static Additions renewal(Layout layout) {
         return volumes(layout)
                 .volume(PodVolume.serviceAccountToken(TOKEN))
-                .container(container(layout, Labels.CERTIFICATES, "certificates.Renewal")
+                .container(CopyScript.inJob(container(layout, Labels.CERTIFICATES, "certificates.Renewal"))
                         .env("HOSTS", String.join(" ", TlsSecret.inside(layout)))
                         .env("OTHER_HOSTS", otherHosts(layout))
                         .env("CA_SECRET", Names.authority(layout.cluster()))
@@ -114,8 +121,8 @@ public final class ProvisioningPods {
     }
 
     private static ExtraContainer administrator(Layout layout, String command) {
-        ExtraContainer container =
-                container(layout, Labels.TOPICS, "Provisioner", command).env("BOOTSTRAP_SERVERS", brokers(layout));
+        ExtraContainer container = CopyScript.inJob(container(layout, Labels.TOPICS, "Provisioner", command))
+                .env("BOOTSTRAP_SERVERS", brokers(layout));
         return layout.hasLogins()
                 ? container.env("ADMIN_CONFIG", PodPaths.CONFIG_DIR + "/" + AdminConfig.FILE)
                 : container;

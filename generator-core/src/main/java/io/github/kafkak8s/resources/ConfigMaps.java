@@ -9,6 +9,7 @@ import io.github.kafkak8s.containers.JmxExporter;
 import io.github.kafkak8s.layout.PodSet;
 import io.github.kafkak8s.layout.RenderedFormat;
 import io.github.kafkak8s.layout.Sha256;
+import io.github.kafkak8s.scripts.CopyScript;
 import io.github.kafkak8s.scripts.Functions;
 import io.github.kafkak8s.scripts.GuardScript;
 import io.github.kafkak8s.scripts.SyncScripts;
@@ -20,8 +21,13 @@ import java.util.TreeMap;
 /** One ConfigMap for each pod set with the files its pods read. */
 public final class ConfigMaps {
     /** Files whose change restarts no pod. */
-    private static final List<String> LIVE =
-            List.of(RenderedFormat.FILE, SyncScripts.READY, SyncScripts.STOP, Functions.FILE, GuardScript.FILE);
+    private static final List<String> LIVE = List.of(
+            RenderedFormat.FILE,
+            SyncScripts.READY,
+            SyncScripts.STOP,
+            Functions.FILE,
+            GuardScript.FILE,
+            CopyScript.FILE);
 
     private ConfigMaps() {}
 

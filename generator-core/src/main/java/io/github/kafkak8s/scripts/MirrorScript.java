@@ -1,6 +1,7 @@
 package io.github.kafkak8s.scripts;
 
 import io.github.kafkak8s.config.MirrorProperties;
+import io.github.kafkak8s.config.NoRestart;
 import io.github.kafkak8s.config.ProgramJar;
 import io.github.kafkak8s.layout.PodPaths;
 import io.github.kafkak8s.model.companion.MirrorMaker;
@@ -18,6 +19,7 @@ public final class MirrorScript {
         KafkaScripts scripts = mirror.settings().image().scripts().orElse(KafkaScripts.APACHE);
         return TextFile.of(MirrorScript.class, "mirror.sh")
                 .with("CONFIG_DIR", PodPaths.CONFIG_DIR)
+                .with("NO_RESTART", NoRestart.MARK)
                 .with("JAR", ProgramJar.MIRROR.file())
                 .with("KAFKA_RUN_CLASS", scripts.path("kafka-run-class"))
                 .when("LOGIN", mirror.login().isPresent())

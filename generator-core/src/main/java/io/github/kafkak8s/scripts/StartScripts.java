@@ -54,7 +54,9 @@ public final class StartScripts {
     public static String of(PodSet podSet) {
         return podSet.isKafka()
                 ? kafka(podSet)
-                : script("start-zookeeper.sh", podSet).text();
+                : script("start-zookeeper.sh", podSet)
+                        .with("NO_RESTART", NoRestart.MARK)
+                        .text();
     }
 
     /**

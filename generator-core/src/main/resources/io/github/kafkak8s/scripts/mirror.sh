@@ -2,6 +2,8 @@
 # Rendered by kafka-k8s. "status" compares both clusters once, and "wait" until they are equal. The container calls "run".
 set -eu
 files=@CONFIG_DIR@
+@NO_RESTART@
+/bin/sh "$files/refuse-copy.sh"
 logging="-Dlog4j.configuration=file:$files/log4j.properties -Dlog4j2.configurationFile=$files/log4j2.properties"
 export LOG_DIR=/tmp/logs
 #@if LOGIN

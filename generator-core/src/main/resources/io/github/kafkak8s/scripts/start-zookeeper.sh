@@ -3,6 +3,8 @@
 set -eu
 # Without a trap, process 1 ignores the order to stop.
 trap 'exit 143' TERM
+@NO_RESTART@
+/bin/sh @CONFIG_DIR@/refuse-copy.sh
 echo "$((${POD_NAME##*-} + 1))" >/data/myid
 #@if CERTIFICATES
 /bin/sh @CONFIG_DIR@/certificates.sh

@@ -3,6 +3,8 @@
 set -eu
 # Without a trap, process 1 ignores the order to stop.
 trap 'exit 143' TERM
+@NO_RESTART@
+/bin/sh @CONFIG_DIR@/refuse-copy.sh
 # An emptyDir survives a restart of the container.
 rm -f @IN_SYNC@
 config=@RUN_DIR@/server.properties

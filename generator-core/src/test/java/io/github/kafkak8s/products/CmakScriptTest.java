@@ -120,10 +120,12 @@ class CmakScriptTest {
 
     /** What the script writes until it has nothing more to ask CMAK, which runs on. */
     private String run(String script) throws IOException, InterruptedException, ExecutionException {
+        PodShell.program(folder, "refuse-copy.sh", "");
         PodShell.program(folder, "cmak", "exec sleep 600 >/dev/null 2>&1");
         Files.writeString(
                 folder.resolve("cmak.sh"),
                 script.replace("/opt/cmak/bin", folder.toString())
+                        .replace("/etc/kafka-k8s", folder.toString())
                         .replace(
                                 "127.0.0.1/9000",
                                 "127.0.0.1/" + cmak.getAddress().getPort()));

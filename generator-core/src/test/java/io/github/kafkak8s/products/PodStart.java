@@ -152,7 +152,10 @@ public final class PodStart {
     /** With each folder of the container in the temporary one. */
     private String moved(String text) {
         Stream<String> programs = SERVER.matcher(pod.text("start.sh")).results().map(server -> server.group(1));
-        String folders = Stream.of(pod.mountPaths().stream(), programs, Stream.of(CERTIFICATES))
+        String folders = Stream.of(
+                        pod.mountPaths().stream(),
+                        programs,
+                        Stream.of(CERTIFICATES, "/etc/resolv.conf", "/dev/termination-log"))
                 .flatMap(paths -> paths)
                 .map(Pattern::quote)
                 .collect(Collectors.joining("|"));

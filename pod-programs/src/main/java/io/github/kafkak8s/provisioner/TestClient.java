@@ -46,6 +46,7 @@ public final class TestClient {
 
     /** Called with {@code producer TOPIC} or {@code consumer TOPIC GROUP}. */
     public static void main(String[] arguments) throws IOException, InterruptedException {
+        CopyGuard.exitInCopy();
         // The Job may still be filling the Secret. The kubelet then needs a minute or two to update the files.
         while (!Files.exists(SETTINGS)) {
             Thread.sleep(1000);

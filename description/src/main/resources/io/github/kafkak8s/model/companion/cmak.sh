@@ -1,4 +1,6 @@
 #@ The container runs this script with bash.
+# The next line restarts no pod when it changes.
+/bin/sh /etc/kafka-k8s/refuse-copy.sh || exit
 # Runs CMAK, and adds this cluster to CMAK as soon as CMAK answers.
 register() {
   body="name=@CLUSTER@&zkHosts=$ZK_HOSTS&kafkaVersion=@KAFKA_VERSION@&securityProtocol=PLAINTEXT"

@@ -52,7 +52,7 @@ final class MirrorShell {
     Process start(String command, String password) throws IOException {
         // The password is passed in a file, because Java encodes environment variables according to the locale.
         Path secret = file("password-" + command, password + ".");
-        return new ProcessBuilder(
+        ProcessBuilder script = new ProcessBuilder(
                         "sh",
                         "-c",
                         "text=$(cat \"$0\"); OLD_PASSWORD=${text%.} exec sh \"$1\" \"$2\"",
@@ -60,8 +60,10 @@ final class MirrorShell {
                         root.resolve("etc/kafka-k8s/mirror.sh").toString(),
                         command)
                 .redirectErrorStream(true)
-                .redirectOutput(root.resolve(command + ".log").toFile())
-                .start();
+                .redirectOutput(root.resolve(command + ".log").toFile());
+        // These tests may run in a pod themselves, which the script would take for a copy.
+        script.environment().remove("KUBERNETES_SERVICE_HOST");
+        return script.start();
     }
 
     /** The output of a command, without the SLF4J warnings that this class path causes. */

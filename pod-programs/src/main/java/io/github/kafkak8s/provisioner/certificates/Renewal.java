@@ -1,5 +1,6 @@
 package io.github.kafkak8s.provisioner.certificates;
 
+import io.github.kafkak8s.provisioner.CopyGuard;
 import io.github.kafkak8s.provisioner.ProvisioningException;
 import io.github.kafkak8s.provisioner.secrets.Secret;
 import io.github.kafkak8s.provisioner.secrets.Secrets;
@@ -35,6 +36,7 @@ public final class Renewal {
 
     /** Called by {@code kafka-run-class.sh}. */
     public static void main(String[] arguments) throws IOException, InterruptedException, GeneralSecurityException {
+        CopyGuard.exitInCopy();
         Map<String, String> environment = System.getenv();
         try {
             Secrets secrets = new Secrets(Secrets.api(environment), Secrets.ACCOUNT, PATIENCE_SECONDS);
