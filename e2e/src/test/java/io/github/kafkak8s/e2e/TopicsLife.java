@@ -191,12 +191,7 @@ abstract class TopicsLife {
     @Order(8)
     @DisplayName("500 topics that are as described")
     void manyTopicsAgain(Records records) throws IOException {
-        // A broker applies metadata in order. Until it has created its replicas, it answers the Job with the old ACLs.
-        Waits.await("all replicas of the new topics", Duration.ofMinutes(5))
-                .untilAsserted(() -> assertThat(admin("kafka-log-dirs", "--describe | tr , '\\n' | grep -c bulk-")
-                                .strip())
-                        .asInt()
-                        .isEqualTo(500 * 3 * cluster.brokerCount()));
+
         long started = System.nanoTime();
         assertThat(apply(many())).endsWith("500 topics and 1 application are as described, 0 changes\n");
         records.took(started);

@@ -2,10 +2,12 @@ package io.github.kafkak8s.provisioner;
 
 import io.github.kafkak8s.admin.Answers;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -15,6 +17,7 @@ import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclBindingFilter;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.acl.AclPermissionType;
+import org.apache.kafka.common.errors.SecurityDisabledException;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
@@ -33,17 +36,25 @@ final class Acls {
     private final Report report;
     private final Map<String, Set<AclBinding>> found = new TreeMap<>();
 
-    /** Reads the existing ACLs from Kafka. */
-    Acls(Admin admin, Report report) {
+    Acls(Admin admin, Report report, Collection<AclBinding> existing) {
         this.admin = admin;
         this.report = report;
-        for (AclBinding acl :
-                Answers.get(admin.describeAcls(AclBindingFilter.ANY).values())) {
+        for (AclBinding acl : existing) {
             String principal = acl.entry().principal();
             if (principal.startsWith(USER)) {
                 found.computeIfAbsent(principal.substring(USER.length()), user -> new HashSet<>())
                         .add(acl);
             }
+        }
+    }
+
+    /** Reads the existing ACLs. Absent if the brokers have no authorizer. */
+    static Optional<Collection<AclBinding>> all(Admin admin) {
+        try {
+            return Optional.of(
+                    Answers.get(admin.describeAcls(AclBindingFilter.ANY).values()));
+        } catch (SecurityDisabledException e) {
+            return Optional.empty();
         }
     }
 

@@ -21,7 +21,6 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ScramMechanism;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.acl.AclBinding;
-import org.apache.kafka.common.errors.SecurityDisabledException;
 
 /** Applications: their users, ACLs, quotas, passwords, and the Secrets for their clients. */
 final class Applications {
@@ -48,19 +47,12 @@ final class Applications {
     Applications(Admin admin, Secrets secrets, Report report, int patienceSeconds) {
         this.secrets = secrets;
         this.report = report;
-        this.acls = acls(admin, report);
+        this.acls = Acls.all(admin)
+                .map(existing -> new Acls(admin, report, existing))
+                .orElse(null);
         this.managed = acls == null ? Set.of() : acls.managed();
         this.passwords = new Passwords(admin, report, patienceSeconds);
         this.quotas = new Quotas(admin, report);
-    }
-
-    /** Reads the ACLs, or returns null if the brokers have no authorizer. */
-    private static Acls acls(Admin admin, Report report) {
-        try {
-            return new Acls(admin, report);
-        } catch (SecurityDisabledException e) {
-            return null;
-        }
     }
 
     void provision(List<Description> applications) throws InterruptedException {

@@ -47,19 +47,25 @@ final class KeptRecords {
     /** The brokers' default for a key if that default keeps fewer records than the value, otherwise null. */
     String lessThan(String key, String value) {
         String standard = defaults.get(key);
-        if (standard == null) {
-            return null;
-        }
-        boolean less = key.equals(POLICY)
-                ? (standard.contains("delete") && !value.contains("delete"))
-                        || (standard.contains("compact") && !value.contains("compact"))
-                : limit(standard) < limit(value);
-        return less ? standard : null;
+        return standard != null && keepsLess(key, standard, value) ? standard : null;
+    }
+
+    /** Whether a value of one of the {@link #KEYS} deletes records that the current value keeps. */
+    static boolean keepsLess(String key, String next, String current) {
+        return key.equals(POLICY)
+                ? (next.contains("delete") && !current.contains("delete"))
+                        || (next.contains("compact") && !current.contains("compact"))
+                : limit(next) < limit(current);
     }
 
     /** Parses a limit. A negative number means unlimited. */
     private static long limit(String number) {
-        long limit = Long.parseLong(number);
-        return limit < 0 ? Long.MAX_VALUE : limit;
+        try {
+            long limit = Long.parseLong(number.strip());
+            return limit < 0 ? Long.MAX_VALUE : limit;
+        } catch (NumberFormatException e) {
+            // A wrong value must not end the protection of a kept setting.
+            return 0;
+        }
     }
 }

@@ -75,9 +75,12 @@ final class Passwords {
         return MECHANISMS.stream().filter(mechanism -> has(user, mechanism)).toList();
     }
 
-    /** Whether a user can log in with this configuration, which is for SCRAM-SHA-512. */
+    /**
+     * Whether a user can log in with this configuration, which is for SCRAM-SHA-512. A password that was just set only has to exist,
+     * because the user's listener may open only with the rolling update that runs next to this Job.
+     */
     boolean fits(String user, Map<String, String> client) throws InterruptedException {
-        return has(user, SCRAM_SHA_512) && logsIn(client);
+        return has(user, SCRAM_SHA_512) && (report.readsBack() || logsIn(client));
     }
 
     /** Whether a user has only a SCRAM-SHA-256 password, and the configuration contains that password. */

@@ -4,15 +4,20 @@ import io.github.kafkak8s.admin.Answers;
 import io.github.kafkak8s.provisioner.replicas.Rebalancing;
 import io.github.kafkak8s.provisioner.replicas.ReplicaMoves;
 import io.github.kafkak8s.provisioner.secrets.Secrets;
+import java.io.IOException;
 import java.io.PrintStream;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.AuthenticationException;
@@ -25,13 +30,17 @@ public final class Provisioner {
     private final Map<String, String> environment;
     private final Report report;
 
+    /** The topics whose minimum of in-sync replicas this run leaves to the Job that moves replicas. */
+    private final Set<String> growing = new HashSet<>();
+
     private Provisioner(Map<String, String> environment, Report report) {
         this.environment = environment;
         this.report = report;
     }
 
     /** Called by {@code kafka-run-class.sh} with {@code apply}, {@code verify} or {@code rebalance}. */
-    public static void main(String[] arguments) throws InterruptedException {
+    public static void main(String[] arguments) throws IOException, InterruptedException {
+        CopyGuard.exitInCopy();
         Map<String, String> environment = System.getenv();
         // In an image without a locale, System.out prints a question mark for each character outside ASCII.
         PrintStream out = new PrintStream(System.out, true, StandardCharsets.UTF_8);
@@ -79,35 +88,68 @@ public final class Provisioner {
             Rebalancing described = Rebalancing.read(file);
             int staying = described.staying().size();
             new StartingBrokers(settings, report)
-                    .await(described.brokers().size(), staying, "replicas are to be on", patience());
-            try (Admin admin = Admin.create(settings)) {
-                new ReplicaMoves(admin, report, file, folder("TOPICS", "topics"), patience()).run();
+                    .await(described.brokers().size(), admin -> staying, "replicas are to be on", patience());
+            MetadataBarrier barrier = barrier();
+            try (Admin admin = Admin.create(barrier.await())) {
+                new ReplicaMoves(admin, barrier, report, file, folder("TOPICS", "topics"), patience()).run();
             }
         });
         return report.end("replicas");
     }
 
     private int provision(URI api, Path account) throws InterruptedException {
-        List<Description> topics = Description.in(folder("TOPICS", "topics"));
-        List<Description> applications = Description.in(folder("APPLICATIONS", "applications"));
-        Map<String, Object> settings = settings();
-        int patience = patience();
+        List<Description> topics = new ArrayList<>();
+        List<Description> applications = new ArrayList<>();
         attempt(() -> {
-            int brokers = environment.get("BOOTSTRAP_SERVERS").split(",", -1).length;
-            new StartingBrokers(settings, report)
-                    .await(brokers, Topics.replicas(topics, brokers), "the described topics need", patience);
-            try (Admin admin = Admin.create(settings)) {
-                attempt(() -> new Topics(admin, report, Files.exists(file("REBALANCING"))).provision(topics));
-                attempt(() -> {
-                    int seconds = report.verifies() ? 0 : patience;
-                    Secrets secrets = applications.isEmpty() ? null : new Secrets(api, account, seconds);
-                    new Applications(admin, secrets, report, seconds).provision(applications);
-                });
-                attempt(() -> new Features(admin, report, patience).provision(file("FEATURES")));
+            awaitBrokers();
+            Map<String, Object> client = barrier().await();
+            // The files are read after the waits, so that a Job that has waited does not apply a description that is
+            // reverted by now.
+            topics.addAll(Description.in(folder("TOPICS", "topics")));
+            applications.addAll(Description.in(folder("APPLICATIONS", "applications")));
+            reconcile(client, topics, applications, api, account);
+            if (report.hasWritten()) {
+                client = barrier().await();
+                if (!report.hasProblems()) {
+                    // Writing again could undo the changes of a newer Job.
+                    report.startReadingBack();
+                    reconcile(client, topics, applications, api, account);
+                }
             }
         });
         return report.end(
                 Report.count(topics.size(), "topic") + " and " + Report.count(applications.size(), "application"));
+    }
+
+    /** Only new topics need a broker for each replica. A permission must be revoked while a broker is down, too. */
+    private void awaitBrokers() throws InterruptedException {
+        int brokers = environment.get("BOOTSTRAP_SERVERS").split(",", -1).length;
+        Path topics = folder("TOPICS", "topics");
+        new StartingBrokers(settings(), report)
+                .await(
+                        brokers,
+                        admin -> Topics.replicasOfMissing(admin, Description.in(topics), brokers),
+                        "the new topics need",
+                        patience());
+    }
+
+    private MetadataBarrier barrier() {
+        long seconds = Long.parseLong(environment.getOrDefault("METADATA_TIMEOUT_SECONDS", "600"));
+        return new MetadataBarrier(settings(), report, Duration.ofSeconds(seconds));
+    }
+
+    private void reconcile(
+            Map<String, Object> client, List<Description> topics, List<Description> applications, URI api, Path account)
+            throws InterruptedException {
+        try (Admin admin = Admin.create(client)) {
+            attempt(() -> new Topics(admin, report, Files.exists(file("REBALANCING")), growing).provision(topics));
+            attempt(() -> {
+                int seconds = report.waits() ? patience() : 0;
+                Secrets secrets = applications.isEmpty() ? null : new Secrets(api, account, seconds);
+                new Applications(admin, secrets, report, seconds).provision(applications);
+            });
+            attempt(() -> new Features(admin, report, patience()).provision(file("FEATURES")));
+        }
     }
 
     private Path file(String variable) {

@@ -32,6 +32,11 @@ final class Quotas {
                 Answers.get(admin.describeClientQuotas(ClientQuotaFilter.all()).entities());
     }
 
+    /** Sets or removes a quota whose value means nothing, for an entity that no client has. */
+    static ClientQuotaAlteration flag(ClientQuotaEntity entity, boolean isSet) {
+        return new ClientQuotaAlteration(entity, List.of(new Op("producer_byte_rate", isSet ? 1.0 : null)));
+    }
+
     void provision(List<Description> applications) {
         provision(ClientQuotaEntity.USER, applications);
         provision(ClientQuotaEntity.CLIENT_ID, applications);

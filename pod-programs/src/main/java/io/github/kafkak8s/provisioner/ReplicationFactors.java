@@ -35,10 +35,12 @@ final class ReplicationFactors {
                 report.problem("topic " + name + ": has replication factor " + factor + ", but the description has "
                         + described + ". Set replicationFactor to " + factor
                         + ", or turn on rebalancing, so that a Job changes the replication factor");
-            } else if (report.verifies()) {
+            } else if (report.verifies() && !report.readsBack()) {
                 report.change(change);
             } else {
-                report.say(change + " is left to the Job that moves replicas");
+                if (!report.readsBack()) {
+                    report.say(change + " is left to the Job that moves replicas");
+                }
                 if (factor < described) {
                     growing.add(name);
                 }

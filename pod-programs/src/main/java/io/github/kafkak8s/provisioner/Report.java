@@ -14,6 +14,7 @@ public final class Report {
     private final boolean verify;
     private final Set<String> problems = new TreeSet<>();
     private int changes;
+    private boolean readsBack;
 
     Report(PrintStream out, boolean verify) {
         this.out = out;
@@ -22,7 +23,29 @@ public final class Report {
 
     /** Whether this run only reports differences, and must change nothing. */
     boolean verifies() {
-        return verify;
+        return verify || readsBack;
+    }
+
+    /** Ends the changes of this run. From now on, each difference between Kafka and the description is a problem. */
+    void startReadingBack() {
+        readsBack = true;
+    }
+
+    /** Whether this run waits for Secrets, and repeats requests that a restarting broker has missed. */
+    boolean waits() {
+        return !verify;
+    }
+
+    boolean readsBack() {
+        return readsBack;
+    }
+
+    synchronized boolean hasWritten() {
+        return !verify && changes > 0;
+    }
+
+    synchronized boolean hasProblems() {
+        return !problems.isEmpty();
     }
 
     public synchronized void say(String line) {
@@ -30,6 +53,11 @@ public final class Report {
     }
 
     public synchronized void change(String change) {
+        if (readsBack) {
+            problem("this change is still missing after the Job's run: " + change
+                    + ". Check whether a client or another Job undoes it, then run this Job again");
+            return;
+        }
         changes++;
         say((verify ? "would change: " : "") + change);
     }

@@ -3,6 +3,7 @@ package io.github.kafkak8s.provisioner;
 import io.github.kafkak8s.admin.Answers;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.ToIntFunction;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.DescribeClusterOptions;
 import org.apache.kafka.common.KafkaException;
@@ -33,16 +34,21 @@ final class StartingBrokers {
      * @param needed the number of brokers that is enough once {@code patienceSeconds} have passed
      * @param why the reason for that number, as the words that precede it in the error message
      */
-    void await(int described, int needed, String why, int patienceSeconds) throws InterruptedException {
+    void await(int described, ToIntFunction<Admin> needed, String why, int patienceSeconds)
+            throws InterruptedException {
         long start = System.nanoTime();
         String last = "";
         while (true) {
             int found = 0;
+            int enough = described;
             String state;
             try (Admin admin = Admin.create(settings)) {
                 found = Answers.get(admin.describeCluster(new DescribeClusterOptions().timeoutMs(REQUEST_MILLIS))
                                 .nodes())
                         .size();
+                if (found < described) {
+                    enough = needed.applyAsInt(admin);
+                }
                 state = found + " of " + Report.count(described, "broker") + " registered";
             } catch (KafkaException e) {
                 if (isLasting(e)) {
@@ -51,12 +57,13 @@ final class StartingBrokers {
                 state = "no broker answers";
             }
             long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - start);
-            if (found >= described || (found >= needed && seconds >= patienceSeconds)) {
+            if (found >= described || (found >= enough && seconds >= patienceSeconds)) {
                 return;
             }
             if (seconds >= (long) MORE_PATIENCE * patienceSeconds) {
-                throw new ProvisioningException(state + " after " + seconds + " seconds, and " + why + " " + needed
-                        + ". Check why the broker pods are not ready, then run this Job again");
+                throw new ProvisioningException(
+                        state + " after " + seconds + " seconds" + (found == 0 ? "" : ", and " + why + " " + enough)
+                                + ". Check why the broker pods are not ready, then run this Job again");
             }
             if (!state.equals(last)) {
                 report.say("waiting: " + state);

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.Config;
@@ -25,13 +26,15 @@ final class TopicConfigs {
     private final Admin admin;
     private final Topics topics;
     private final Set<String> growing;
+    private final KeptSettings keptSettings;
     private KeptRecords kept;
 
     /** @param growing topics that keep their minimum of in-sync replicas, because their new replicas are not in sync yet */
-    TopicConfigs(Admin admin, Topics topics, Set<String> growing) {
+    TopicConfigs(Admin admin, Topics topics, Set<String> growing, KeptSettings keptSettings) {
         this.admin = admin;
         this.topics = topics;
         this.growing = growing;
+        this.keptSettings = keptSettings;
     }
 
     static Map<String, String> described(Description topic) {
@@ -83,12 +86,14 @@ final class TopicConfigs {
 
     private List<AlterConfigOp> changes(String topic, Map<String, String> described, Config found, List<String> lines) {
         List<AlterConfigOp> changes = new ArrayList<>();
+        keptSettings.forget(topic);
         for (var setting : described.entrySet()) {
             String key = setting.getKey();
             String value = setting.getValue();
             ConfigEntry entry = found.get(key);
             boolean own = entry != null && isOwn(entry);
-            if (!isHeld(topic, key) && (!own || !isSame(entry.type(), entry.value(), value))) {
+            if (!isHeld(topic, key)
+                    && (!own || (!isSame(entry.type(), entry.value(), value) && mayReplace(topic, entry, value)))) {
                 changes.add(new AlterConfigOp(new ConfigEntry(key, value), AlterConfigOp.OpType.SET));
                 lines.add(key + " " + (own ? entry.value() : "default") + " -> " + value);
             }
@@ -120,16 +125,35 @@ final class TopicConfigs {
         kept = kept == null ? new KeptRecords(topics.metadata()) : kept;
         String less = kept.lessThan(entry.name(), entry.value());
         if (less != null) {
+            keptSettings.keep(topic, entry.name());
             topics.problem(
                     topic,
                     entry.name() + " is " + entry.value() + ", but is missing from the description. The default, "
                             + less
                             + ", would delete records. Add the setting to the description, or remove it with "
-                            + AclCommand.TOOL.replace("%s", "configs")
-                            + " --alter --entity-type topics --entity-name " + topic + " --delete-config "
-                            + entry.name());
+                            + command(topic, "--delete-config " + entry.name()));
         }
         return less == null;
+    }
+
+    /** Whether a value can replace a setting without deleting records of which no plan could warn. */
+    private boolean mayReplace(String topic, ConfigEntry entry, String value) {
+        String key = entry.name();
+        if (!keptSettings.wasKept(topic, key) || !KeptRecords.keepsLess(key, value, entry.value())) {
+            return true;
+        }
+        keptSettings.keep(topic, key);
+        topics.problem(
+                topic,
+                key + " is still " + entry.value() + ", because an earlier Job kept it. The described value, " + value
+                        + ", would delete records. To keep them, describe " + entry.value() + ". To delete them, run "
+                        + command(topic, "--add-config " + AclCommand.quote(key + "=[" + value + "]")));
+        return false;
+    }
+
+    private static String command(String topic, String change) {
+        return AclCommand.TOOL.replace("%s", "configs") + " --alter --entity-type topics --entity-name " + topic + " "
+                + change;
     }
 
     private static boolean isOwn(ConfigEntry entry) {
@@ -146,9 +170,14 @@ final class TopicConfigs {
         if (type == ConfigEntry.ConfigType.BOOLEAN) {
             return first.equalsIgnoreCase(second);
         } else if (type == ConfigEntry.ConfigType.LIST) {
-            return List.of(first.split("\\s*,\\s*", -1)).equals(List.of(second.split("\\s*,\\s*", -1)));
+            return items(first).equals(items(second));
         }
         return type != ConfigEntry.ConfigType.STRING && isSameNumber(first, second);
+    }
+
+    /** Newer versions of Kafka drop repeated items. */
+    private static List<String> items(String list) {
+        return Stream.of(list.split("\\s*,\\s*", -1)).distinct().toList();
     }
 
     private static boolean isSameNumber(String one, String other) {

@@ -39,23 +39,31 @@ final class Topics {
     private final Admin admin;
     private final Report report;
     private final boolean hasMover;
+    private final Set<String> growing;
     private final long end;
     private boolean outdated;
 
-    /** @param hasMover whether another Job changes replication factors */
-    Topics(Admin admin, Report report, boolean hasMover) {
+    /**
+     * @param hasMover whether another Job changes replication factors
+     * @param growing collects the topics that wait for more replicas
+     */
+    Topics(Admin admin, Report report, boolean hasMover, Set<String> growing) {
+        this.growing = growing;
         this.admin = admin;
         this.report = report;
         this.hasMover = hasMover;
-        end = System.nanoTime() + (report.verifies() ? 0 : PATIENCE);
+        end = System.nanoTime() + (report.waits() ? PATIENCE : 0);
     }
 
-    /** The highest replication factor of the described topics. The brokers' default is three, or the number of brokers if that is lower. */
-    static int replicas(Collection<Description> topics, int brokers) {
+    /** The highest replication factor of the topics to create. The brokers' default is three, or the number of brokers if that is lower. */
+    static int replicasOfMissing(Admin admin, Collection<Description> topics, int brokers) {
+        Set<String> existing = get(admin.listTopics().names());
         int most = 1;
         for (Description topic : topics) {
-            Integer factor = topic.number(REPLICATION_FACTOR);
-            most = Math.max(most, factor == null ? Math.min(3, brokers) : factor);
+            if (!existing.contains(topic.name()) && !topic.is(DELETED)) {
+                Integer factor = topic.number(REPLICATION_FACTOR);
+                most = Math.max(most, factor == null ? Math.min(3, brokers) : factor);
+            }
         }
         return most;
     }
@@ -105,8 +113,12 @@ final class Topics {
         }
         kept.keySet().retainAll(found.keySet());
         enlarge(kept, found);
-        Set<String> growing = ReplicationFactors.compare(admin, report, kept, found, hasMover);
-        new TopicConfigs(admin, this, growing).provision(kept);
+        growing.addAll(ReplicationFactors.compare(admin, report, kept, found, hasMover));
+        KeptSettings keptSettings = new KeptSettings(admin, report);
+        missing.forEach(topic -> keptSettings.forget(topic.name()));
+        deleted.keySet().forEach(keptSettings::forget);
+        new TopicConfigs(admin, this, growing, keptSettings).provision(kept);
+        keptSettings.store();
     }
 
     private void create(List<Description> topics) {

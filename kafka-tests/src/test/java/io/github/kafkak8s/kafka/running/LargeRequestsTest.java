@@ -72,7 +72,7 @@ class LargeRequestsTest {
         assertThat(described.run("apply")).endsWith("exit code 0");
         try (PlacedReplicas replicas =
                 new PlacedReplicas(cluster.brokers().get(0).address())) {
-            replicas.waitForBroker();
+
             assertThat(replicas.throttles("moved-0", 0)).hasSize(2);
             described.with(
                     "REBALANCING",

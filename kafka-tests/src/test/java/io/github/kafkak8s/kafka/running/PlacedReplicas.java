@@ -42,17 +42,6 @@ final class PlacedReplicas implements AutoCloseable {
                 .get();
     }
 
-    /** Waits until a single broker has caught up. It applies the controller's changes a moment later, in the same order. */
-    void waitForBroker() {
-        String last = "last-" + System.nanoTime();
-        try {
-            create(last, 1, 1);
-            await(() -> exists(last));
-        } catch (Exception e) {
-            throw new IllegalStateException(e);
-        }
-    }
-
     boolean exists(String topic) throws ExecutionException, InterruptedException {
         return admin.listTopics().names().get().contains(topic);
     }

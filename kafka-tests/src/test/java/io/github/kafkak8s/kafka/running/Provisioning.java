@@ -16,14 +16,17 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.FutureTask;
+import java.util.function.Consumer;
 
 /** The files and variables that the provisioning Job finds in its pod, and a way to run the Job on them. */
 final class Provisioning {
+    static final String LAG = "waiting for current metadata: ";
+
     private final Path folder;
     private final URI api;
     private final Map<String, String> environment = new TreeMap<>();
 
-    private Runnable afterwards = () -> {};
+    private Consumer<String> listener = line -> {};
 
     Provisioning(Path root, String bootstrap, URI api) throws IOException {
         this.folder = Files.createTempDirectory(root, "provisioning");
@@ -66,18 +69,26 @@ final class Provisioning {
         return Files.writeString(folder.resolve(name), text);
     }
 
-    /** Sets an action that waits after each run. */
-    Provisioning afterwards(Runnable waiting) {
-        afterwards = waiting;
+    /** Calls a listener with each line that the Job prints, before the Job continues. */
+    Provisioning onLine(Consumer<String> action) {
+        listener = action;
         return this;
     }
 
     /** Runs the Job, and returns its output followed by its exit code. */
     String run(String command) throws InterruptedException {
         ByteArrayOutputStream output = new ByteArrayOutputStream();
-        int exitCode = Provisioner.run(
-                command, environment, api, folder, new PrintStream(output, true, StandardCharsets.UTF_8));
-        afterwards.run();
+        PrintStream lines = new PrintStream(output, true, StandardCharsets.UTF_8) {
+            @Override
+            public void println(String line) {
+                // Whether a broker lags long enough for this line depends on the machine's speed.
+                if (!line.startsWith(LAG)) {
+                    super.println(line);
+                }
+                listener.accept(line);
+            }
+        };
+        int exitCode = Provisioner.run(command, environment, api, folder, lines);
         return output.toString(StandardCharsets.UTF_8) + "exit code " + exitCode;
     }
 

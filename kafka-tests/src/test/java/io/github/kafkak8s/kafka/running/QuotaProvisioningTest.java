@@ -30,7 +30,6 @@ class QuotaProvisioningTest {
     private static SecuredBroker broker;
     private static FakeSecrets secrets;
     private static Admin admin;
-    private static KafkaUser waiting;
 
     private Provisioning described;
 
@@ -39,7 +38,6 @@ class QuotaProvisioningTest {
         broker = new SecuredBroker(folder);
         secrets = new FakeSecrets();
         admin = Admin.create(Map.of("bootstrap.servers", broker.admin()));
-        waiting = KafkaUser.at(broker.admin());
     }
 
     @AfterAll
@@ -51,7 +49,7 @@ class QuotaProvisioningTest {
 
     @BeforeEach
     void removeAll() throws Exception {
-        described = new Provisioning(folder, broker.admin(), secrets.api()).afterwards(waiting::waitForBroker);
+        described = new Provisioning(folder, broker.admin(), secrets.api());
         described.run("apply");
         secrets.create("cart-kafka-credentials");
     }
@@ -69,7 +67,6 @@ class QuotaProvisioningTest {
                         List.of(new ClientQuotaAlteration.Op(key, limit)))))
                 .all()
                 .get();
-        waiting.waitForBroker();
     }
 
     private Provisioning cart(String... lines) throws Exception {

@@ -8,7 +8,7 @@ import org.apache.kafka.server.quota.ClientQuotaEntity;
 import org.apache.kafka.server.quota.ClientQuotaType;
 
 /** Quotas that keep a request handler of the broker busy with each request of one client, but no network thread. */
-public final class SlowQuotas implements ClientQuotaCallback {
+public class SlowQuotas implements ClientQuotaCallback {
     static final String CLIENT = "slow";
 
     private static final int MILLIS = 500;

@@ -45,7 +45,7 @@ class TopicProvisioningTest {
     }
 
     private static Provisioning described() throws IOException {
-        return new Provisioning(folder, bootstrap, NO_API).afterwards(replicas::waitForBroker);
+        return new Provisioning(folder, bootstrap, NO_API);
     }
 
     @Test
@@ -122,6 +122,26 @@ class TopicProvisioningTest {
                 exit code 1""");
     }
 
+    /** The plan sees a rise from the default of 7 days to 14 days, but the topic still keeps 30 days. */
+    @Test
+    void aKeptRetentionFallsOnlyAfterTheDescriptionHasHadItAgain() throws IOException, InterruptedException {
+        Provisioning month = described().topic("ledger", "retention.ms=2592000000");
+        Provisioning twoWeeks = described().topic("ledger", "retention.ms=1209600000");
+        month.run("apply");
+        assertThat(described().topic("ledger").run("apply")).endsWith("exit code 1");
+
+        for (int attempt = 0; attempt < 2; attempt++) {
+            assertThat(twoWeeks.run("apply")).isEqualTo("""
+                    problem: topic ledger: retention.ms is still 2592000000, because an earlier Job kept it. \
+                    The described value, 1209600000, would delete records. To keep them, describe 2592000000. To delete them, run \
+                    kafka-configs.sh --alter --entity-type topics --entity-name ledger --add-config 'retention.ms=[1209600000]'
+                    exit code 1""");
+        }
+
+        assertThat(month.run("apply")).endsWith("0 changes\nexit code 0");
+        assertThat(twoWeeks.run("apply")).contains("2592000000 -> 1209600000").endsWith("exit code 0");
+    }
+
     @Test
     void replicasAreNotCopied() throws IOException, InterruptedException {
         described().topic("logs").run("apply");
@@ -143,10 +163,10 @@ class TopicProvisioningTest {
                 topic traces: created
                 done: 1 topic and 0 applications are as described, 1 change
                 exit code 0""");
-        described.topic("traces", "replication.factor=2");
+        described.topic("spans", "replication.factor=2");
         assertThat(described.run("apply").replaceFirst("[0-9]+ seconds", "N seconds"))
                 .isEqualTo("""
-                problem: 1 of 3 brokers registered after N seconds, and the described topics need 2. Check why the broker pods are not ready, then run this Job again
+                problem: 1 of 3 brokers registered after N seconds, and the new topics need 2. Check why the broker pods are not ready, then run this Job again
                 exit code 1""");
     }
 
@@ -195,7 +215,7 @@ class TopicProvisioningTest {
                 done: 1 topic and 0 applications are as described, 1 change
                 exit code 0""");
         // Create the topic again at once, while ZooKeeper may still be deleting it.
-        replicas.await(() -> !replicas.exists("old"));
+        assertThat(replicas.exists("old")).isFalse();
         assertThat(described().topic("old").topic("foreign").run("apply")).isEqualTo("""
                 topic old: created
                 done: 2 topics and 0 applications are as described, 1 change

@@ -50,9 +50,7 @@ class UserProvisioningTest {
     @BeforeEach
     void removeAll() throws IOException, InterruptedException {
         // The broker runs already, and a missing Secret never appears.
-        described = new Provisioning(folder, broker.admin(), secrets.api())
-                .patience(0)
-                .afterwards(admin::waitForBroker);
+        described = new Provisioning(folder, broker.admin(), secrets.api()).patience(0);
         described.run("apply");
         secrets.create("billing-kafka");
     }
@@ -273,7 +271,6 @@ class UserProvisioningTest {
     @Test
     void aUserWithOnlySha256IsTakenOverWithItsPassword() throws IOException, InterruptedException {
         admin.setPassword("veteran", "secret", ScramMechanism.SCRAM_SHA_256);
-        admin.waitForBroker();
         secrets.put("billing-kafka", "password", "typo");
         assertThat(billing("user=veteran").run("apply"))
                 .contains("for user veteran but only for SCRAM-SHA-256.")
@@ -293,7 +290,6 @@ class UserProvisioningTest {
     void eachMechanismOfAnotherUserGetsItsOwnCommand() throws IOException, InterruptedException {
         admin.setPassword("both", "secret");
         admin.setPassword("both", "secret", ScramMechanism.SCRAM_SHA_256);
-        admin.waitForBroker();
 
         assertThat(billing("user=both").run("apply")).endsWith("""
                  kafka-configs.sh --alter --entity-type users --entity-name both --add-config "SCRAM-SHA-256=[iterations=4099,password=$(openssl rand -hex 16)]"; \

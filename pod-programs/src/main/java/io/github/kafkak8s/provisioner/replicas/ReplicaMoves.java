@@ -4,6 +4,7 @@ import static io.github.kafkak8s.admin.Answers.get;
 
 import io.github.kafkak8s.admin.Answers;
 import io.github.kafkak8s.admin.ClusterMetadata;
+import io.github.kafkak8s.provisioner.MetadataBarrier;
 import io.github.kafkak8s.provisioner.ProvisioningException;
 import io.github.kafkak8s.provisioner.Report;
 import io.github.kafkak8s.provisioner.replicas.ReplicaPlan.Partition;
@@ -41,6 +42,7 @@ public final class ReplicaMoves {
     private static final long QUIET = TimeUnit.SECONDS.toNanos(30);
 
     private final Admin admin;
+    private final MetadataBarrier barrier;
     private final Report report;
     private final Path file;
     private final Path topics;
@@ -54,8 +56,10 @@ public final class ReplicaMoves {
     /** How many plans in a row Kafka has refused because of a cordoned broker. */
     private int refusals;
 
-    public ReplicaMoves(Admin admin, Report report, Path file, Path topics, int patienceSeconds) {
+    public ReplicaMoves(
+            Admin admin, MetadataBarrier barrier, Report report, Path file, Path topics, int patienceSeconds) {
         this.admin = admin;
+        this.barrier = barrier;
         this.report = report;
         this.file = file;
         this.topics = topics;
@@ -170,6 +174,7 @@ public final class ReplicaMoves {
         long end = System.nanoTime() + patience;
         while (true) {
             await();
+            barrier.await();
             List<Partition> partitions = partitions();
             List<Partition> outdated = known.outdated(partitions, factors());
             if (outdated.isEmpty()) {
