@@ -5,18 +5,24 @@ import static io.github.kafkak8s.admin.Answers.get;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.CreateTopicsOptions;
 import org.apache.kafka.clients.admin.ListTopicsOptions;
+import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.AuthorizationException;
+import org.apache.kafka.common.errors.PolicyViolationException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
@@ -86,12 +92,14 @@ public record ClusterMetadata(Admin admin, Duration patience) {
     private Optional<String> doubtOfNoTopics() {
         try {
             for (Node broker : brokers()) {
-                Optional<String> topic = topicOnDisk(broker.id());
+                Optional<String> topic = topicsOnDisk(broker.id())
+                        .filter(name -> mayExist(name, broker.id()))
+                        .findAny();
                 if (topic.isPresent()) {
                     // This throws if ACLs hide the topic.
                     describe(List.of(topic.get()), description -> {});
-                    return Optional.of("a broker lists no topics, but broker " + broker.id() + " has a log of "
-                            + topic.get() + ". If that topic is deleted and no other exists, create any topic");
+                    return Optional.of(
+                            "a broker lists no topics, but broker " + broker.id() + " has a log of " + topic.get());
                 }
             }
             return Optional.empty();
@@ -103,11 +111,25 @@ public record ClusterMetadata(Admin admin, Duration patience) {
         }
     }
 
-    private Optional<String> topicOnDisk(int broker) {
+    private Stream<String> topicsOnDisk(int broker) {
         return get(admin.describeLogDirs(List.of(broker)).descriptions().get(broker)).values().stream()
                 .flatMap(folder -> folder.replicaInfos().keySet().stream())
                 .map(TopicPartition::topic)
-                .findAny();
+                .distinct();
+    }
+
+    /** With ZooKeeper, the log of a deleted topic can stay. A dry run of its creation asks the controller, and no broker's copy. */
+    private boolean mayExist(String topic, int broker) {
+        try {
+            get(admin.createTopics(
+                            List.of(new NewTopic(topic, Map.of(0, List.of(broker)))),
+                            new CreateTopicsOptions().validateOnly(true))
+                    .all());
+            return false;
+        } catch (ApiException refused) {
+            // Kafka asks a policy only about a topic that does not exist.
+            return !(refused instanceof PolicyViolationException);
+        }
     }
 
     private void pauseOrFail(long start, String reason) {
