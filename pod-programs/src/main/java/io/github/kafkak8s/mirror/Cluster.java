@@ -2,6 +2,7 @@ package io.github.kafkak8s.mirror;
 
 import io.github.kafkak8s.admin.ClusterMetadata;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -12,6 +13,8 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.function.BiPredicate;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.admin.Admin;
@@ -24,6 +27,9 @@ import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.KafkaFuture;
@@ -34,6 +40,7 @@ import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
+import org.apache.kafka.common.serialization.StringSerializer;
 
 /** The client for one of the two clusters. Each failure is a {@link ComparisonException} that names the cluster. */
 final class Cluster implements AutoCloseable {
@@ -66,9 +73,32 @@ final class Cluster implements AutoCloseable {
         return String.valueOf(answer(admin.describeCluster().clusterId()));
     }
 
-    void create(String topic) {
-        answer(admin.createTopics(List.of(new NewTopic(topic, Optional.of(1), Optional.empty())))
+    void create(String topic, Map<String, String> config) {
+        answer(admin.createTopics(List.of(new NewTopic(topic, Optional.of(1), Optional.empty()).configs(config)))
                 .all());
+    }
+
+    /** Writes one record for each key, and waits until all replicas in sync have them. */
+    void write(String topic, Map<String, String> values) {
+        Map<String, Object> writing = new HashMap<>(settings);
+        writing.put("max.block.ms", patience.toMillis());
+        // A new partition can reject the first request, and the next request must not overtake it.
+        writing.put("max.in.flight.requests.per.connection", 1);
+        try (Producer<String, String> producer =
+                new KafkaProducer<>(writing, new StringSerializer(), new StringSerializer())) {
+            // Without the topic's metadata, each single record would wait for the timeout.
+            producer.partitionsFor(topic);
+            List<Future<?>> sent = new ArrayList<>();
+            values.forEach((key, value) -> sent.add(producer.send(new ProducerRecord<>(topic, key, value))));
+            for (Future<?> record : sent) {
+                record.get();
+            }
+        } catch (KafkaException | ExecutionException e) {
+            throw problem(e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw problem(e);
+        }
     }
 
     Map<String, Config> settings(Collection<String> topics) {

@@ -60,7 +60,7 @@ final class Progress {
     }
 
     /** The last value of each key of a compacted topic. */
-    private SortedMap<String, String> latest(String topic) {
+    SortedMap<String, String> latest(String topic) {
         SortedMap<String, String> values = new TreeMap<>();
         List<TopicPartition> partitions =
                 topics.containsKey(topic) ? TopicComparison.partitions(topics.get(topic)) : List.of();

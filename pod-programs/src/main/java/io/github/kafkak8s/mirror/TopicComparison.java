@@ -24,12 +24,14 @@ final class TopicComparison {
     private final Cluster target;
     private final SortedMap<String, TopicDescription> old;
     private final SortedMap<String, TopicDescription> copies;
+    private final SourceTopics ids;
 
     private TopicComparison(Cluster source, Cluster target) {
         this.source = source;
         this.target = target;
         this.old = source.topics();
         this.copies = target.topics();
+        this.ids = new SourceTopics(old, target, copies);
     }
 
     /** Lists the topics of both clusters, and refuses a cluster that would be copied into itself. */
@@ -57,7 +59,8 @@ final class TopicComparison {
     /** MirrorMaker would continue at its stored offsets in any cluster, and skip the records before them. */
     private void requireSameSource() {
         String own = marker();
-        if (copies.keySet().stream().anyMatch(name -> name.startsWith(MARKER) && !name.equals(own))) {
+        if (ids.areAllGone()
+                || copies.keySet().stream().anyMatch(name -> name.startsWith(MARKER) && !name.equals(own))) {
             throw new ComparisonException(
                     "MirrorMaker has copied from another cluster before, so it would skip records of this cluster."
                             + " Correct the address in MirrorMaker.from(...). To start the copy again instead, remove MirrorMaker, delete the"
@@ -66,11 +69,17 @@ final class TopicComparison {
         }
     }
 
-    /** Creates the marker topic that records which cluster MirrorMaker copies from. */
+    /** Records which cluster MirrorMaker copies from. Without a topic, nothing tells that cluster from others with the same cluster id. */
     void markSource() {
-        if (!copies.containsKey(marker())) {
-            target.create(marker());
+        if (old.isEmpty()) {
+            throw new ComparisonException(
+                    "MirrorMaker waits, because the old cluster lists no topic. Check the address, and the ACLs of the user.",
+                    false);
         }
+        if (!copies.containsKey(marker())) {
+            target.create(marker(), Map.of());
+        }
+        ids.record();
     }
 
     /** The name of the marker, an empty topic in the new cluster. The name contains the id of the old cluster. */
@@ -124,6 +133,12 @@ final class TopicComparison {
         }
         List<TopicPartition> shared = new ArrayList<>();
         selected.forEach((name, topic) -> {
+            if (ids.isReplaced(name)) {
+                report.lost(
+                        "these topics were deleted and created again in the old cluster, so MirrorMaker may have skipped records: %s."
+                                + " If you need these records, start the copy again; see docs/mirror-maker.md.",
+                        name);
+            }
             if (name.endsWith("heartbeats")) {
                 report.differs(
                         "MirrorMaker adds the prefix \"old.\" to the names of these topics: %s." + LEAVE_OUT, name);
