@@ -18,4 +18,10 @@ public final class ReadyKafka3 implements KafkaClusterDefinition {
     public String environment() {
         return "kafka-3";
     }
+
+    /** The two charts are alternatives, so their objects may have the same names. */
+    @Override
+    public String kubernetesCluster() {
+        return "kafka-3";
+    }
 }
