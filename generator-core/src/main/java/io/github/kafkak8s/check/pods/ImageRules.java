@@ -117,6 +117,23 @@ public final class ImageRules {
         problems.adviseIf(
                 isFound(KAFKA_3_OR_4, tagged) && !readsOthers && !isFound(ofLine(cluster.version()), tagged),
                 another + ". Kafka ignores settings that it does not know. Set version(…) to the image's version.");
+        problems.adviseIf(
+                !isFound(KAFKA_3_OR_4, tagged) && !namesLine(image, cluster.version()),
+                "the tag of \"" + image.reference() + "\" does not name the description's Kafka version, "
+                        + cluster.version()
+                        + ". If the image contains another version, the pods may not start, and generate cannot refuse a downgrade."
+                        + " Set version(…) to the image's Kafka version, and include that version in the tag.");
+    }
+
+    /** Whether the tag contains the version's first two numbers, as in {@code 1.2.0-kafka-4.3.1}, or those of its Confluent Platform. */
+    private static boolean namesLine(Image image, KafkaVersion version) {
+        String[] line = version.line().split("[.]", -1);
+        boolean isConfluent =
+                image.scripts().filter(KafkaScripts.CONFLUENT::equals).isPresent();
+        String major = isConfluent ? line[0] + "|" + (Integer.parseInt(line[0]) + CONFLUENT_AHEAD) : line[0];
+        return isFound(
+                "(?<![0-9.])(" + major + ")[.]" + line[1] + "(?![0-9])",
+                image.parts().tag());
     }
 
     private static boolean isFound(String pattern, String text) {

@@ -12,6 +12,7 @@ import io.github.kafkak8s.config.TieredStorage;
 import io.github.kafkak8s.config.provisioning.TopicFiles;
 import io.github.kafkak8s.layout.Layout;
 import io.github.kafkak8s.model.provisioning.Topic;
+import io.github.kafkak8s.model.unit.Size;
 import java.math.BigDecimal;
 import java.util.HashMap;
 import java.util.Map;
@@ -20,6 +21,8 @@ import java.util.Optional;
 /** Checks settings of a topic against each other, and against those of the brokers. */
 final class TopicSettingRules {
     private static final String TIERED = "remote.storage.enable";
+    private static final String NO_COPIES = "remote.log.copy.disable";
+    private static final String LOCAL_BYTES = "local.retention.bytes";
     private static final String RETENTION = "retention.ms";
     private static final String MINIMUM = "min.insync.replicas";
 
@@ -55,6 +58,7 @@ final class TopicSettingRules {
         rules.tieredStorage();
         rules.copies();
         rules.size();
+        rules.localSize();
     }
 
     private static String ofBrokers(String key) {
@@ -123,7 +127,7 @@ final class TopicSettingRules {
                 "does not work with compaction, so Kafka would reject the topic."
                         + " Use CleanupPolicy.DELETE, or remove this setting.");
         if (isTiered && TieredStorage.isOn(settings)) {
-            onDisks("local.retention.bytes", TopicFiles.SHARED, TieredStorageRules.bytes(keys, settings));
+            onDisks(LOCAL_BYTES, TopicFiles.SHARED, TieredStorageRules.bytes(keys, settings));
             onDisks("local.retention.ms", RETENTION, TieredStorageRules.millis(keys, settings));
         }
     }
@@ -143,6 +147,50 @@ final class TopicSettingRules {
                             + most.get().toPlainString() + "), so Kafka would reject the topic. Set the topic's " + key
                             + " to at most " + most.get().toPlainString() + ".");
         }
+        problems.at(path(NO_COPIES))
+                .adviseIf(
+                        isOn(NO_COPIES)
+                                && kept.filter(local -> local.signum() >= 0 && !most.equals(kept))
+                                        .isPresent(),
+                        "requires that " + key + " equals " + ofAll
+                                + ", so Kafka can reject the topic's settings. Set the topic's " + key
+                                + " to -2. The disks then need room for all new records until " + ofAll
+                                + " deletes them.");
+    }
+
+    private boolean isOn(String key) {
+        return "true".equalsIgnoreCase(topic.config().get(key));
+    }
+
+    /** The size limit on the disks, for the topics that {@link #size} skips. Only advice, because clusters run with such topics. */
+    private void localSize() {
+        Optional<Size> disk = TopicFiles.leastDisk(layout);
+        if (!settings.containsKey(TIERED) || disk.isEmpty() || topic.diskShare().isPresent()) {
+            return;
+        }
+        boolean isCopied = isOn(TIERED) && !isOn(NO_COPIES);
+        String key = isCopied && limit(LOCAL_BYTES).isPresent() ? LOCAL_BYTES : TopicFiles.SHARED;
+        if (isCopied && !key.equals(LOCAL_BYTES) && limit("local.retention.ms").isPresent()) {
+            // Segments leave the disks by their age, so the total size is meant for remote storage.
+            return;
+        }
+        BigDecimal segment = limit(TopicFiles.SEGMENT).orElse(BigDecimal.ZERO);
+        limit(key)
+                .ifPresent(kept -> problems.at(path(key))
+                        .adviseIf(
+                                kept.add(segment)
+                                                .compareTo(BigDecimal.valueOf(
+                                                        disk.get().bytes()))
+                                        > 0,
+                                kept.toPlainString() + " plus one segment of " + segment.toPlainString()
+                                        + " bytes exceeds the disk size of " + disk.get()
+                                        + ". The disk can fill up, which stops the broker. Set a smaller "
+                                        + (isCopied ? LOCAL_BYTES : key) + "."));
+    }
+
+    /** The value of a topic setting, or the brokers' default; empty if the value is negative, and so sets no limit of its own. */
+    private Optional<BigDecimal> limit(String key) {
+        return keys.number(settings, ofBrokers(key)).filter(value -> value.signum() >= 0);
     }
 
     /** Kafka never waits for more copies than there are: a single one is always enough. */

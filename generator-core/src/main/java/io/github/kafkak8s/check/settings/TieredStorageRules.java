@@ -39,6 +39,7 @@ public final class TieredStorageRules {
 
     public static void check(Layout layout, Problems problems) {
         copies(layout, problems);
+        RemoteMetadataRules.check(layout, problems);
         BrokerKeys keys = BrokerKeys.of(layout.cluster().version());
         for (PodSet podSet : layout.allBrokers()) {
             Map<String, String> settings = EffectiveConfig.settings(podSet);

@@ -153,4 +153,19 @@ class ImageRulesTest {
     private static Image image(String reference) {
         return reference.contains("cp-kafka") ? Image.confluentKafka(reference) : Image.kafka(reference);
     }
+
+    @ParameterizedTest
+    @CsvSource({
+        "broker:build-17, true",
+        "broker:3.9.1, true",
+        "kafka:2.4.4, true",
+        "broker:4.4.0, false",
+        "kafka:1.2.0-kafka-4.4.0, false"
+    })
+    void aTagWithoutTheKafkaVersionGetsAdvice(String image, boolean isAdvised) {
+        KafkaCluster cluster = TestClusters.brokers(b -> b.image(Image.kafka("registry.example.com/" + image)));
+
+        assertThat(Check.advice(cluster).toString().contains("does not name the description's Kafka version, 4.4.0"))
+                .isEqualTo(isAdvised);
+    }
 }
