@@ -14,9 +14,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * The versions that a cluster runs. It keeps those that its description does not name: a newer library has newer defaults, and its update
@@ -38,6 +40,37 @@ public record RunningVersions(Optional<KafkaVersion> kafka, Optional<String> zoo
     private static final Pattern PIXY_CHART_TAG =
             Pattern.compile("(?m)^ +companions[.]kafkaPixy[.]image[.]tag: " + VERSION + "$");
 
+    /** The files besides the StatefulSets that state the versions, the most exact file first. Older formats lack some of these files. */
+    private static final List<String> LISTS =
+            List.of("options.txt", "images.txt", "Chart.yaml", "known-values.yaml", "README.md");
+
+    private static final Pattern LISTED_KAFKA = Pattern.compile("(?m)(?:^version = |\\bKafka )" + VERSION);
+    private static final Pattern LISTED_ZOOKEEPER =
+            Pattern.compile("(?:/zookeeper:|zookeeper[.]image[.]tag\\W+)" + VERSION);
+    private static final Pattern LISTED_PIXY =
+            Pattern.compile("(?:mailgun/kafka-pixy:|kafkaPixy[.]image[.]tag\\W+)" + VERSION);
+
+    /**
+     * Reads the versions that {@code generate} wrote. An update bot's edit must not become the version of the description, so an edited file
+     * counts only if no other file states the version.
+     *
+     * @param edited the names of the files that no longer match the inventory
+     */
+    public static RunningVersions of(Map<String, String> files, Set<String> edited) {
+        RunningVersions stated = of(files);
+        if (edited.stream().noneMatch(file -> file.matches(".*-statefulset-.*|Chart[.]yaml|known-values[.]yaml"))) {
+            return stated;
+        }
+        String lists = LISTS.stream()
+                .filter(file -> !edited.contains(file))
+                .map(file -> files.getOrDefault(file, ""))
+                .collect(Collectors.joining("\n"));
+        return new RunningVersions(
+                find(LISTED_KAFKA, lists).flatMap(RunningVersions::supported).or(stated::kafka),
+                find(LISTED_ZOOKEEPER, lists).or(stated::zooKeeper),
+                find(LISTED_PIXY, lists).or(stated::pixy));
+    }
+
     /**
      * Reads what was rendered before.
      *
@@ -46,10 +79,7 @@ public record RunningVersions(Optional<KafkaVersion> kafka, Optional<String> zoo
     public static RunningVersions of(Map<String, String> files) {
         if (files.containsKey("Chart.yaml")) {
             return new RunningVersions(
-                    find(CHART, files.get("Chart.yaml"))
-                            .filter(version ->
-                                    KafkaVersion.LINES.stream().anyMatch(line -> version.startsWith(line + ".")))
-                            .map(KafkaVersion::of),
+                    find(CHART, files.get("Chart.yaml")).flatMap(RunningVersions::supported),
                     find(CHART_TAG, files.getOrDefault("known-values.yaml", "")),
                     find(PIXY_CHART_TAG, files.getOrDefault("known-values.yaml", "")));
         }
@@ -57,6 +87,12 @@ public record RunningVersions(Optional<KafkaVersion> kafka, Optional<String> zoo
         sets.values().removeIf(text -> !text.contains("kind: StatefulSet"));
         RunningCluster cluster = RunningCluster.of(Changes.readable(sets, Map.of()));
         return new RunningVersions(cluster.version(), tag(IMAGE, cluster), tag(PIXY_IMAGE, cluster));
+    }
+
+    private static Optional<KafkaVersion> supported(String version) {
+        return KafkaVersion.LINES.stream().anyMatch(line -> version.startsWith(line + "."))
+                ? Optional.of(KafkaVersion.of(version))
+                : Optional.empty();
     }
 
     private static Optional<String> tag(Pattern image, RunningCluster cluster) {

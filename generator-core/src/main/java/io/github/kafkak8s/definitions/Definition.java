@@ -11,6 +11,7 @@ import io.github.kafkak8s.options.Options;
 import io.github.kafkak8s.pages.Totals;
 import io.github.kafkak8s.rewrite.RegistryMirror;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -37,9 +38,13 @@ public record Definition(
 
     private static final int LONGEST = 100;
 
-    /** The same for a cluster that runs from these files: with its versions, where the description names none. */
-    public Definition keeping(SortedMap<String, String> files) {
-        RunningVersions versions = RunningVersions.of(files);
+    /**
+     * The same for a cluster that runs from these files: with its versions, where the description names none.
+     *
+     * @param edited the names of the files that no longer match the inventory
+     */
+    public Definition keeping(SortedMap<String, String> files, Set<String> edited) {
+        RunningVersions versions = RunningVersions.of(files, edited);
         return new Definition(type, versions.keptBy(cluster), target, decorations, files, versions.newer(cluster));
     }
 

@@ -10,7 +10,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
@@ -23,7 +22,6 @@ public final class ChangeReport {
     private static final String HARM = " could harm a cluster that runs from ";
 
     private final Map<String, Changes> byTitle = new LinkedHashMap<>();
-    private final Map<String, Map<String, String>> replaced = new HashMap<>();
     private final Map<String, ComparedFolders> compared = new HashMap<>();
     private final Set<String> accepted;
     private final Set<String> unused;
@@ -34,31 +32,11 @@ public final class ChangeReport {
         this.unused = new TreeSet<>(accepted);
     }
 
-    /**
-     * Keeps what changes for a cluster.
-     *
-     * @param before text by file name: what runs
-     */
-    public void add(Definition definition, Map<String, String> before, Changes changes) {
-        replaced.put(definition.title(), before);
+    /** Keeps what changes for a cluster. */
+    public void add(Definition definition, Changes changes) {
         Changes known = changes.in(definition.target().environment()).accepting(accepted);
         known.accepted().forEach(refusal -> unused.remove(refusal.token()));
         byTitle.put(definition.title(), known);
-    }
-
-    /** The manifests that a cluster runs from; empty if it is new. */
-    public Optional<Map<String, String>> replaced(String title) {
-        return Optional.ofNullable(replaced.get(title));
-    }
-
-    /** Whether nothing runs of any cluster. */
-    public boolean isOfNewClusters() {
-        return replaced.isEmpty();
-    }
-
-    /** Whether a cluster runs from these manifests until now. */
-    public boolean isReplaced(Map<String, String> manifests) {
-        return replaced.containsValue(manifests);
     }
 
     /** What a cluster's changes are. */

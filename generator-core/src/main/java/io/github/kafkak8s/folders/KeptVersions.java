@@ -5,7 +5,7 @@ import io.github.kafkak8s.output.OutputFolder;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedMap;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -21,10 +21,10 @@ public record KeptVersions(RenderedFolders folders, FolderOwners owners) {
     private static final Pattern FOLDER = Pattern.compile("[A-Za-z0-9/_-]+");
 
     public List<Definition> of(List<Definition> found) {
-        Map<String, SortedMap<String, String>> running = found.stream()
-                .collect(Collectors.toMap(Definition::folder, this::running, (same, other) -> same, TreeMap::new));
-        boolean mayBeRenamed = running.values().stream().anyMatch(Map::isEmpty)
-                && !folders.others(running.keySet()).isEmpty()
+        Map<String, List<ClusterFolder>> baselines = found.stream()
+                .collect(Collectors.toMap(Definition::folder, this::ownFolders, (same, other) -> same, TreeMap::new));
+        boolean mayBeRenamed = baselines.values().stream().anyMatch(List::isEmpty)
+                && !folders.except(baselines.keySet()).isEmpty()
                 && found.stream().allMatch(one -> one.problems().isEmpty());
         if (mayBeRenamed) {
             Map<String, RenderedFolders.Manifests> rendered = found.stream()
@@ -32,20 +32,23 @@ public record KeptVersions(RenderedFolders folders, FolderOwners owners) {
                             Definition::folder,
                             one -> new RenderedFolders.Manifests(owners.origin(one), one.manifests(found)),
                             (same, other) -> same));
-            running.replaceAll((cluster, files) -> files.isEmpty()
-                    ? folders.replacedBy(cluster, rendered, owners::isLeft).stream()
-                            .findFirst()
-                            .map(folder -> new OutputFolder(folder).committed())
-                            .orElse(files)
-                    : files);
+            baselines.replaceAll((cluster, own) -> folders.replacedBy(cluster, rendered, owners::isLeft));
         }
-        return found.stream().map(one -> one.keeping(running.get(one.folder()))).toList();
+        return found.stream()
+                .map(one -> keeping(one, baselines.get(one.folder())))
+                .toList();
+    }
+
+    private static Definition keeping(Definition definition, List<ClusterFolder> baseline) {
+        if (baseline.isEmpty()) {
+            return definition.keeping(Collections.emptySortedMap(), Set.of());
+        }
+        OutputFolder running = baseline.get(0).rendering();
+        return definition.keeping(running.committed(), running.editedFiles());
     }
 
     /** Nothing for a name that no folder can have, which is refused later. */
-    private SortedMap<String, String> running(Definition definition) {
-        return FOLDER.matcher(definition.folder()).matches()
-                ? folders.running(definition.folder())
-                : Collections.emptySortedMap();
+    private List<ClusterFolder> ownFolders(Definition definition) {
+        return FOLDER.matcher(definition.folder()).matches() ? folders.of(definition.folder()) : List.of();
     }
 }

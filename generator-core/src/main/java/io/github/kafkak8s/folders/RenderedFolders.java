@@ -29,17 +29,16 @@ public record RenderedFolders(Path directory, Optional<Version> version) {
      */
     public record Version(String name, Comparator<String> order) {}
 
-    /** The folders of all clusters but these. Not known if each version has one. */
+    /** The folders of all clusters but these. */
     public List<String> except(Set<String> described) {
-        return version.isPresent() ? List.of() : others(described);
-    }
-
-    List<String> others(Set<String> described) {
         return Stream.concat(
                         clusters(directory, ""),
                         folders(directory)
                                 .flatMap(environment -> clusters(directory.resolve(environment), environment + "/")))
                 .filter(cluster -> !described.contains(cluster))
+                // An environment from the time before versioned folders looks like a cluster with versions.
+                .filter(cluster ->
+                        version.isEmpty() || described.stream().noneMatch(one -> one.startsWith(cluster + "/")))
                 .toList();
     }
 
@@ -62,51 +61,62 @@ public record RenderedFolders(Path directory, Optional<Version> version) {
     public record Manifests(Origin origin, SortedMap<String, String> files) {}
 
     /**
-     * The folders with manifests that new ones take the place of, the most similar first; none if their cluster was never
-     * rendered. There are several where somebody left an older one: nobody knows which of them runs.
+     * The baseline of a cluster: the folders from which the cluster may run, the most likely folder first. Empty if the cluster was never
+     * rendered. There are several folders for several project versions, or if somebody left an older folder.
      *
      * @param cluster its folder
      * @param rendered all new manifests of the module by folder
      * @param left whether the writer of a folder needs it no more
      */
-    public List<Path> replacedBy(String cluster, Map<String, Manifests> rendered, Predicate<Optional<Origin>> left) {
-        Path own = manifests(cluster);
-        if (!committed(own).isEmpty()) {
-            return List.of(own);
+    public List<ClusterFolder> replacedBy(
+            String cluster, Map<String, Manifests> rendered, Predicate<Optional<Origin>> left) {
+        List<ClusterFolder> own = of(cluster);
+        if (own.stream().anyMatch(ClusterFolder::hasManifests)) {
+            return own;
         }
         Manifests now = rendered.get(cluster);
-        List<Path> unused = others(rendered.keySet()).stream()
-                .map(this::manifests)
-                .filter(old -> left.test(new OutputFolder(old).writtenBy()))
+        List<ClusterFolder> unused = except(rendered.keySet()).stream()
+                .flatMap(other -> of(other).stream().limit(1))
+                .filter(old -> left.test(old.rendering().writtenBy()))
                 .toList();
-        return unused.stream()
+        Stream<ClusterFolder> moved = unused.stream()
                 .filter(old -> heirs(old, unused, rendered.values()).contains(now))
-                .sorted(Comparator.comparing((Path old) -> equalFiles(now, committed(old)))
-                        .reversed())
-                .toList();
+                .sorted(Comparator.comparing((ClusterFolder old) ->
+                                equalFiles(now, old.manifests().committed()))
+                        .reversed());
+        // A chart in the new folder must not hide the manifests in the old folder.
+        return Stream.concat(own.stream(), moved).toList();
     }
 
-    /** The manifests that a cluster runs from, or its chart if it has no manifests: text by path. Empty if it was never rendered. */
-    SortedMap<String, String> running(String cluster) {
-        Path own = manifests(cluster);
-        SortedMap<String, String> committed = committed(own);
-        return committed.isEmpty() ? committed(own.resolveSibling("chart")) : committed;
-    }
-
-    /** Of several versions the newest other one: this one may be rendered again and again before it runs anywhere. */
-    private Path manifests(String cluster) {
+    /** The folder to which {@code generate} writes a cluster. */
+    public ClusterFolder target(String cluster) {
         Path folder = directory.resolve(cluster);
-        return version.map(own -> OutputFolder.clustersIn(folder).stream()
-                        .filter(other -> !other.equals(own.name()))
-                        .max(own.order())
-                        .orElse(own.name()))
-                .map(folder::resolve)
-                .orElse(folder)
-                .resolve("manifests");
+        return new ClusterFolder(version.map(own -> folder.resolve(own.name())).orElse(folder));
     }
 
-    private static SortedMap<String, String> committed(Path manifests) {
-        return new OutputFolder(manifests).committed();
+    /**
+     * The existing folders of a cluster that may be deployed, the highest version first. The files do not tell whether the project's version
+     * is deployed yet, so its folder and the folder of the highest other version both count.
+     */
+    public List<ClusterFolder> of(String cluster) {
+        Path folder = directory.resolve(cluster);
+        List<Path> paths = List.of(folder);
+        if (version.isPresent()) {
+            Version own = version.get();
+            paths = OutputFolder.clustersIn(folder).stream()
+                    .filter(other -> !other.equals(own.name()))
+                    .max(own.order())
+                    .map(other -> Stream.of(own.name(), other)
+                            .sorted(own.order().reversed())
+                            .map(folder::resolve)
+                            .toList())
+                    // The first version follows the files from the time before versioned folders.
+                    .orElse(List.of(folder.resolve(own.name()), folder));
+        }
+        return paths.stream()
+                .map(ClusterFolder::new)
+                .filter(ClusterFolder::exists)
+                .toList();
     }
 
     /**
@@ -114,12 +124,13 @@ public record RenderedFolders(Path directory, Optional<Version> version) {
      * since one folder may run in several Kubernetes clusters. If there is none, class and cluster were renamed at once: then
      * what is most like it, and does not continue another of the unused folders.
      */
-    private static List<Manifests> heirs(Path old, List<Path> unused, Collection<Manifests> rendered) {
-        SortedMap<String, String> files = committed(old);
-        Optional<Origin> writer = new OutputFolder(old).writtenBy();
+    private static List<Manifests> heirs(
+            ClusterFolder old, List<ClusterFolder> unused, Collection<Manifests> rendered) {
+        SortedMap<String, String> files = old.manifests().committed();
+        Optional<Origin> writer = old.rendering().writtenBy();
         List<Manifests> heirs =
                 rendered.stream().filter(one -> continues(one, old, rendered)).toList();
-        if (!heirs.isEmpty() || files.isEmpty() || rendered.stream().anyMatch(one -> isOf(writer, one))) {
+        if (!heirs.isEmpty() || rendered.stream().anyMatch(one -> isOf(writer, one))) {
             return heirs;
         }
         List<Manifests> possible = rendered.stream()
@@ -131,11 +142,10 @@ public record RenderedFolders(Path directory, Optional<Version> version) {
         return possible.stream().filter(one -> equalFiles(one, files) == most).toList();
     }
 
-    private static boolean continues(Manifests now, Path old, Collection<Manifests> rendered) {
-        SortedMap<String, String> files = committed(old);
-        Optional<Origin> writer = new OutputFolder(old).writtenBy();
-        return !files.isEmpty()
-                && !isElsewhere(writer, now.origin(), rendered)
+    private static boolean continues(Manifests now, ClusterFolder old, Collection<Manifests> rendered) {
+        SortedMap<String, String> files = old.manifests().committed();
+        Optional<Origin> writer = old.rendering().writtenBy();
+        return !isElsewhere(writer, now.origin(), rendered)
                 && (isOf(writer, now) || Changes.isUpdate(files, now.files()));
     }
 

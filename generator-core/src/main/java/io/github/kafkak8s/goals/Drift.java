@@ -43,7 +43,11 @@ public final class Drift {
                 }
             }
         }
-        ChangeReport changes = output.changes(manifests);
+        for (Definition definition : output.found()) {
+            Caveats.ofAddedFiles(output.project(), definition)
+                    .ifPresent(text -> log.warn(definition.title() + ": " + text));
+        }
+        ChangeReport changes = output.writtenChanges(output.baselines(manifests));
         if (changes.hasRefusals()) {
             log.error(output.refusals(changes));
         } else {

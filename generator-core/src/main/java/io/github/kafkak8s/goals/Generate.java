@@ -39,9 +39,13 @@ public final class Generate {
             refuseEdits(Stream.concat(manifests.stream(), output.charts(suspects).stream())
                     .toList());
         }
-        ChangeReport changes = output.changes(manifests);
+        // Without written manifests, the manifests still identify the old folder of a renamed cluster.
+        List<Baseline> baselines = output.baselines(output.withManifests() ? manifests : output.manifests());
+        ChangeReport changes = output.writtenChanges(baselines);
         if (changes.hasRefusals()) {
             if (!output.project().isScratch()) {
+                // A caveat can explain a refusal. Only manifests are refused, so no chart is compared.
+                baselines.forEach(baseline -> warnOfCaveats(baseline, List.of()));
                 throw new GoalException(output.refusals(changes));
             }
             log.warn(output.refusals(changes)
@@ -53,6 +57,7 @@ public final class Generate {
             refuseEdits(charts);
         }
         changes.log(log);
+        baselines.forEach(baseline -> warnOfCaveats(baseline, charts));
         advise();
         for (Definition definition : output.found()) {
             boolean isWritten = false;
@@ -73,6 +78,16 @@ public final class Generate {
                 .flatMap(one -> one.folder().edited(one.files()).stream()
                         .map(why -> one.definition().title() + ": " + why))
                 .toList());
+    }
+
+    private void warnOfCaveats(Baseline baseline, List<Rendering> charts) {
+        Definition definition = baseline.rendering().definition();
+        new Caveats(
+                        output,
+                        baseline,
+                        () -> charts.get(output.found().indexOf(definition)).files())
+                .ofAnyChange()
+                .forEach(caveat -> log.warn(definition.title() + ": " + caveat));
     }
 
     private void advise() {

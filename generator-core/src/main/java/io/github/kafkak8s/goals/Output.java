@@ -5,14 +5,10 @@ import io.github.kafkak8s.changes.ClaimTemplates;
 import io.github.kafkak8s.definitions.Definition;
 import io.github.kafkak8s.folders.ChangeReport;
 import io.github.kafkak8s.folders.ComparedFolders;
-import io.github.kafkak8s.folders.FolderOwners;
-import io.github.kafkak8s.folders.RenderedFolders;
 import io.github.kafkak8s.output.OutputFolder;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.SortedMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -69,57 +65,59 @@ public record Output(
         return renderings;
     }
 
-    /** Compares the new manifests with the output folder, from which the clusters run. */
-    ChangeReport changes(List<Rendering> manifests) {
-        if (!withManifests) {
-            project.log()
-                    .info(
-                            "With kafka-k8s.manifests=false, the plugin does not check for changes that could harm a running cluster."
-                                    + " The chart itself refuses some of these changes during helm upgrade.");
-        }
-        return changes(manifests, project.output());
+    /** The baselines in the output folder. */
+    List<Baseline> baselines(List<Rendering> manifests) {
+        return Baseline.of(this, manifests, project.output());
     }
 
-    /** Compares the new manifests with those in these folders, from which the clusters run. */
-    ChangeReport changes(List<Rendering> compared, RenderedFolders folders) {
-        boolean isInPlace = folders.equals(project.output());
-        FolderOwners owners = project.owners(found);
-        Map<String, RenderedFolders.Manifests> rendered = new HashMap<>();
-        compared.forEach(rendering -> rendered.put(
-                rendering.definition().folder(),
-                new RenderedFolders.Manifests(owners.origin(rendering.definition()), rendering.files())));
+    /** The changes for {@code generate} and {@code check}, which compare only the manifests that they write. */
+    ChangeReport writtenChanges(List<Baseline> baselines) {
+        if (withManifests) {
+            return changes(baselines);
+        }
+        project.log()
+                .info(
+                        "With kafka-k8s.manifests=false, the plugin does not check for changes that could harm a running cluster."
+                                + " The chart itself refuses some of these changes during helm upgrade.");
+        return newReport();
+    }
+
+    /** Compares new manifests with their baselines. A change is refused if it harms a cluster that runs from any of the folders. */
+    ChangeReport changes(List<Baseline> baselines) {
         ChangeReport report = newReport();
-        for (Rendering rendering : compared) {
+        for (Baseline baseline : baselines) {
+            Rendering rendering = baseline.rendering();
             Definition definition = rendering.definition();
-            if (isInPlace && rendering.folder().committed().equals(rendering.files())) {
-                report.add(definition, rendering.files(), Changes.none());
-                continue;
-            }
-            List<Path> replaced = folders.replacedBy(definition.folder(), rendered, owners::isLeft);
+            boolean isInPlace = baseline.source().equals(project.output());
+            List<Path> replaced = baseline.withManifests().stream()
+                    .map(folder -> folder.path().resolve(MANIFESTS))
+                    .toList();
             if (replaced.isEmpty()) {
-                project.log()
-                        .info(definition.title()
-                                + ": no earlier manifests exist, so there is nothing to compare with.");
+                if (withManifests) {
+                    project.log()
+                            .info(definition.title()
+                                    + ": no earlier manifests exist, so there is nothing to compare with.");
+                }
                 continue;
             }
-            if (isInPlace && !replaced.contains(rendering.path())) {
+            if (isInPlace && !replaced.get(0).equals(rendering.path())) {
                 project.log()
                         .info(definition.title() + ": compared with "
                                 + replaced.stream().map(Path::toString).collect(Collectors.joining(" and "))
                                 + ", which the new folder replaces.");
             }
-            List<SortedMap<String, String>> running = replaced.stream()
-                    .map(old -> new OutputFolder(old).committed())
-                    .toList();
             report.add(
                     definition,
-                    running.get(0),
-                    running.stream()
-                            .map(old -> Changes.between(old, rendering.files()))
+                    replaced.stream()
+                            .map(old -> new OutputFolder(old).committed())
+                            .map(old -> old.equals(rendering.files())
+                                    ? Changes.none()
+                                    : Changes.between(old, rendering.files()))
                             .reduce(Changes::withRefusalsOf)
                             .orElseThrow());
             report.comparedWith(
-                    definition, new ComparedFolders(replaced, folders.version().isPresent()));
+                    definition,
+                    new ComparedFolders(replaced, baseline.source().version().isPresent()));
         }
         return report;
     }

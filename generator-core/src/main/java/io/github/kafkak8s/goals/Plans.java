@@ -7,14 +7,13 @@ import io.github.kafkak8s.changes.finding.Findings;
 import io.github.kafkak8s.changes.running.RunningCluster;
 import io.github.kafkak8s.definitions.Definition;
 import io.github.kafkak8s.folders.ChangeReport;
+import io.github.kafkak8s.folders.ClusterFolder;
 import io.github.kafkak8s.folders.RenderedFolders;
 import io.github.kafkak8s.model.KafkaCluster;
 import io.github.kafkak8s.options.Options;
-import io.github.kafkak8s.output.OutputFolder;
 import io.github.kafkak8s.output.ScratchFolder;
 import io.github.kafkak8s.plan.Delivery;
 import io.github.kafkak8s.plan.Plan;
-import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -42,7 +41,7 @@ public final class Plans {
         List<Definition> found = output.found();
         List<Rendering> renderings = new ArrayList<>(output.manifests());
         if (before == null) {
-            return plans(renderings, project.output(), output.changes(renderings, project.output()));
+            return plans(output.baselines(renderings), project.output());
         }
         RunningManifests running = new RunningManifests(project.base(), before);
         Optional<Definition> other = found.stream()
@@ -57,33 +56,59 @@ public final class Plans {
         if (running.isFolder()) {
             RenderedFolders old =
                     new RenderedFolders(running.path(), project.output().version());
-            ChangeReport report = output.changes(renderings, old);
-            if (report.isOfNewClusters()) {
+            List<Baseline> baselines = Baseline.of(output, renderings, old);
+            if (baselines.stream().allMatch(this::isNew)) {
                 throw nothing();
             }
-            return plans(renderings, old, report);
+            return plans(baselines, old);
         }
         // In an older revision, all clusters may be new.
         try (ScratchFolder copy =
                 ScratchFolder.of(running.ofRevision(project.output().directory()))) {
             RenderedFolders old =
                     new RenderedFolders(copy.path(), project.output().version());
-            return plans(renderings, old, output.changes(renderings, old));
+            return plans(Baseline.of(output, renderings, old), old);
         }
     }
 
     /** Also for clusters that were rendered in the old folders, and are no more. */
-    private List<Plan> plans(List<Rendering> renderings, RenderedFolders old, ChangeReport report) {
+    private List<Plan> plans(List<Baseline> baselines, RenderedFolders old) {
+        ChangeReport report = output.changes(baselines);
         List<Plan> plans = new ArrayList<>();
-        for (Rendering rendering : renderings) {
-            String title = rendering.definition().title();
-            plans.add(report.replaced(title)
-                    .map(running -> plan(rendering, delivery(rendering, false), running, rendering.files(), report))
-                    .orElseGet(() -> Plan.ofNew(title, delivery(rendering, false), rendering.files())));
-        }
-        plans.addAll(removed(old, report));
+        baselines.forEach(baseline -> plans.add(withCaveats(ofObjects(baseline, report), baseline)));
+        plans.addAll(removed(old, baselines));
         report.warnOfUnused(project.log());
         return plans;
+    }
+
+    private boolean isNew(Baseline baseline) {
+        return (output.withManifests() ? baseline.withManifests() : baseline.folders()).isEmpty();
+    }
+
+    private Plan ofObjects(Baseline baseline, ChangeReport report) {
+        Rendering rendering = baseline.rendering();
+        String title = rendering.definition().title();
+        if (isNew(baseline)) {
+            return Plan.ofNew(title, delivery(rendering, false), rendering.files());
+        }
+        return baseline.withManifests().stream()
+                .findFirst()
+                .map(old -> plan(
+                        rendering, delivery(rendering, false), old.manifests().committed(), rendering.files(), report))
+                .orElseGet(() -> Plan.ofChart(title, delivery(rendering, true)));
+    }
+
+    /** Every plan of a described cluster passes through here, so no plan is empty while a file that users apply differs. */
+    private Plan withCaveats(Plan plan, Baseline baseline) {
+        Definition definition = baseline.rendering().definition();
+        Caveats caveats = new Caveats(
+                output,
+                baseline,
+                () -> output.charts(List.of(definition)).get(0).files());
+        return plan.withCaveats(
+                plan.objects().isEmpty() && !baseline.folders().isEmpty()
+                        ? caveats.ofEqualObjects()
+                        : caveats.ofAnyChange());
     }
 
     /** Of the clusters that update what one runs. */
@@ -100,8 +125,9 @@ public final class Plans {
                 // As "helm upgrade" does. For a folder, they are as "generate" writes them.
                 SortedMap<String, String> files =
                         source.isFolder() ? rendering.files() : ClaimTemplates.kept(running, rendering.files());
-                report.add(rendering.definition(), running, Changes.between(running, files));
-                plans.add(plan(rendering, delivery(rendering, source.isFile()), running, files, report));
+                report.add(rendering.definition(), Changes.between(running, files));
+                Plan plan = plan(rendering, delivery(rendering, source.isFile()), running, files, report);
+                plans.add(withCaveats(plan, source.baselineOf(rendering)));
             }
         }
         if (plans.isEmpty()) {
@@ -118,13 +144,18 @@ public final class Plans {
     }
 
     /** Clusters that were rendered there, and are no more. */
-    private List<Plan> removed(RenderedFolders old, ChangeReport report) {
+    private List<Plan> removed(RenderedFolders old, List<Baseline> baselines) {
         List<Plan> plans = new ArrayList<>();
         for (String cluster : project.left(old, output.found())) {
-            Map<String, String> files =
-                    new OutputFolder(old.directory().resolve(cluster).resolve("manifests")).committed();
-            if (!files.isEmpty() && !Files.exists(project.output().directory().resolve(cluster))) {
-                plans.add(report.isReplaced(files) ? Plan.ofMoved(cluster) : Plan.ofRemoved(cluster, files));
+            List<ClusterFolder> folders = old.of(cluster);
+            if (!folders.isEmpty() && project.output().of(cluster).isEmpty()) {
+                ClusterFolder gone = folders.get(0);
+                boolean isMoved = baselines.stream()
+                        .anyMatch(baseline -> baseline.folders().indexOf(gone) == 0);
+                plans.add(
+                        isMoved
+                                ? Plan.ofMoved(cluster)
+                                : Plan.ofRemoved(cluster, gone.manifests().committed()));
             }
         }
         return plans;

@@ -77,14 +77,13 @@ public record Project(
         Set<String> described = found.stream().map(Definition::folder).collect(Collectors.toSet());
         FolderOwners owners = owners(found);
         return rendered.except(described).stream()
-                .filter(cluster -> !owners.isOthers(rendered.directory().resolve(cluster)))
+                .filter(cluster -> rendered.of(cluster).stream().noneMatch(folder -> owners.isOthers(folder.path())))
                 .toList();
     }
 
     /** The path of a cluster's folder. */
     Path folder(Definition definition) {
-        Path folder = output.directory().resolve(definition.folder());
-        return output.version().map(version -> folder.resolve(version.name())).orElse(folder);
+        return output.target(definition.folder()).path();
     }
 
     /** Whether the output is in the build folder, which nobody commits and nothing runs from. */

@@ -1,5 +1,7 @@
 package io.github.kafkak8s.goals;
 
+import io.github.kafkak8s.folders.ClusterFolder;
+import io.github.kafkak8s.folders.RenderedFolders;
 import io.github.kafkak8s.output.OutputFolder;
 import io.github.kafkak8s.output.TextFiles;
 import io.github.kafkak8s.yaml.Yaml;
@@ -40,6 +42,15 @@ record RunningManifests(Path project, String name) {
                         .filter(files -> files.keySet().stream().anyMatch(file -> file.contains("statefulset")))
                         .findFirst()
                 : Optional.empty();
+    }
+
+    /** The baseline for {@link #ofOneCluster}. A release or a description has no folder. */
+    Baseline baselineOf(Rendering rendering) {
+        Path path = path().normalize();
+        List<ClusterFolder> folders = Stream.of(new ClusterFolder(path.endsWith("manifests") ? path.getParent() : path))
+                .filter(folder -> isFolder() && folder.exists())
+                .toList();
+        return new Baseline(rendering, folders, new RenderedFolders(project, Optional.empty()));
     }
 
     /** The text of the file. The comparison skips what it cannot read, and would then only miss the StatefulSets. */
@@ -114,7 +125,7 @@ record RunningManifests(Path project, String name) {
         byte[] archive = git(root, "archive", "--format=zip", name, "--", prefix + ".");
         try (ZipInputStream entries = new ZipInputStream(new ByteArrayInputStream(archive))) {
             for (ZipEntry entry = entries.getNextEntry(); entry != null; entry = entries.getNextEntry()) {
-                if (!entry.isDirectory() && entry.getName().contains("/manifests/")) {
+                if (!entry.isDirectory() && entry.getName().matches(".*/(manifests|chart)/.*")) {
                     files.put(
                             entry.getName().substring(prefix.length()),
                             new String(entries.readAllBytes(), StandardCharsets.UTF_8));

@@ -163,6 +163,21 @@ public final class OutputFolder {
         return new OutputFolder(cluster).locked("read", () -> OwnFiles.first(cluster));
     }
 
+    /** The names of the generated files that are missing, or no longer match their hash in the inventory. */
+    public Set<String> editedFiles() {
+        return locked("read", () -> {
+            SortedMap<String, Set<String>> hashes = Inventory.hashes(inventory());
+            SortedMap<String, String> texts = texts(hashes.keySet());
+            hashes.entrySet().removeIf(file -> !isEdited(texts.getOrDefault(file.getKey(), ""), file.getValue()));
+            return hashes.keySet();
+        });
+    }
+
+    /** The files that users added to this folder, text by path. Empty if no inventory tells them from the generated files. */
+    public SortedMap<String, String> addedFiles() {
+        return isGenerated() ? locked("read", () -> texts(OwnFiles.added(path))) : new TreeMap<>();
+    }
+
     /** Whether Git merged two renderings in this folder, with or without conflicts. */
     public boolean isMerged() {
         return Inventory.isMerged(locked("read", this::inventory));

@@ -2,6 +2,7 @@ package io.github.kafkak8s.output;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -10,9 +11,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Finds what users would lose if they deleted the folder of a cluster. */
+/** Finds the files that users added to the output, or edited there. */
 final class OwnFiles {
     private OwnFiles() {}
 
@@ -29,6 +31,22 @@ final class OwnFiles {
                     .sorted()
                     .findFirst()
                     .map(path -> cluster.resolve(real.relativize(path)));
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
+        }
+    }
+
+    /** The paths within a folder that its inventory does not list. Follows links, as Helm does. */
+    static Set<String> added(Path folder) throws IOException {
+        Set<String> listed =
+                Inventory.hashes(text(folder.resolve(Inventory.FILE))).keySet();
+        try (Stream<Path> paths = Files.walk(folder, FileVisitOption.FOLLOW_LINKS)) {
+            return paths.filter(Files::isRegularFile)
+                    .map(path -> folder.relativize(path)
+                            .toString()
+                            .replace(folder.getFileSystem().getSeparator(), "/"))
+                    .filter(name -> !listed.contains(name) && !name.equals(Inventory.FILE))
+                    .collect(Collectors.toSet());
         } catch (UncheckedIOException e) {
             throw e.getCause();
         }

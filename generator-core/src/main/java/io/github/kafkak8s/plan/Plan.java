@@ -27,6 +27,7 @@ import java.util.stream.Stream;
  * @param jobs that run, with their full names
  * @param isNew whether nothing runs yet
  * @param changes what that means for Kafka and its records
+ * @param hasCaveats whether more can change than the objects show. The notes in {@code changes} name the files
  */
 public record Plan(
         String cluster,
@@ -35,7 +36,8 @@ public record Plan(
         List<ObjectChange> objects,
         List<Part> jobs,
         boolean isNew,
-        Changes changes) {
+        Changes changes,
+        boolean hasCaveats) {
     /** Names of Jobs end in a digest, so that each runs again. It is another one in a chart. */
     private static final Pattern DIGEST = Pattern.compile(Names.END_OF_JOB + "\\b");
 
@@ -65,7 +67,8 @@ public record Plan(
                 objects,
                 jobs(readable, after),
                 before.isEmpty(),
-                changes.with(AddedPrerequisites.added(before, after)));
+                changes.with(AddedPrerequisites.added(before, after)),
+                false);
     }
 
     /** The chart knows no environment, and asks for each phase of a migration: it cannot tell whether the first steps were taken. */
@@ -120,7 +123,20 @@ public record Plan(
                         Effect.NONE,
                         "Change the path in your GitOps tool in the same commit. If the tool finds its folders by a"
                                 + " pattern, as an ApplicationSet does, turn off deletion first. Otherwise, the tool"
-                                + " may delete the cluster together with the old folder."));
+                                + " may delete the cluster together with the old folder."),
+                false);
+    }
+
+    /** Of a cluster that runs from a chart without manifests. Its objects are unknown, so only caveats can report a change. */
+    public static Plan ofChart(String cluster, Delivery delivery) {
+        return new Plan(cluster, delivery, List.of(), List.of(), List.of(), false, Changes.none(), false);
+    }
+
+    /** The same plan with notes about changes that the objects do not show. */
+    public Plan withCaveats(List<Finding> caveats) {
+        return caveats.isEmpty()
+                ? this
+                : new Plan(cluster, delivery, options, objects, jobs, isNew, changes.with(caveats), true);
     }
 
     private static RenderedObjects objects(Map<String, String> files) {
@@ -158,10 +174,11 @@ public record Plan(
                 .orElse(Effect.NONE);
     }
 
-    /** Whether there is nothing to report: no option or object changes, the folder stays, and no change is refused or accepted. */
+    /** Whether there is nothing to report: no option, object or file changes, the folder stays, and no change is refused or accepted. */
     public boolean isEmpty() {
         return objects.isEmpty()
                 && options.isEmpty()
+                && !hasCaveats
                 && !losesFolder()
                 && changes.refusals().isEmpty()
                 && changes.accepted().isEmpty();

@@ -60,10 +60,11 @@ public final class PlanText {
             return "nothing changes";
         }
         if (plan.isNew() || plan.losesFolder()) {
-            return plan.isNew() ? "new cluster" : plan.objects().isEmpty() ? "moved" : "removed";
+            return plan.isNew() ? "new cluster" : plan.effect() == Effect.NONE ? "moved" : "removed";
         }
         return count(plan.options().size(), "option") + ", "
-                + count(plan.objects().size(), "object") + ", " + count(plan.restarts(), "pod restart");
+                + count(plan.objects().size(), "object") + ", " + count(plan.restarts(), "pod restart")
+                + (plan.hasCaveats() ? ", and files to review" : "");
     }
 
     private static String rows(List<Row> rows, Colours colours) {
@@ -130,11 +131,16 @@ public final class PlanText {
             return "new cluster, with " + count(plan.objects().size(), "object") + ".";
         }
         if (plan.losesFolder()) {
-            return plan.objects().isEmpty()
+            return plan.effect() == Effect.NONE
                     ? "moved, another folder replaces this folder."
                     : plan.effect() + ", the cluster is removed. A GitOps tool that prunes stops all its pods.";
         }
         int pods = plan.restarts();
+        if (plan.hasCaveats() && pods == 0 && plan.effect() != Effect.REFUSED) {
+            return (plan.effect() == Effect.NONE
+                            ? "no known effect"
+                            : plan.effect().toString()) + ", with files that you must review.";
+        }
         String restarts = pods + (pods == 1 ? " pod restarts" : " pods restart") + " in about "
                 + count(plan.minutes(), "minute") + ", or longer if replicas need time to catch up.";
         return switch (plan.effect()) {

@@ -115,7 +115,7 @@ class ChangeReportTest {
         findings.first(Effect.NONE, "Wait.");
         findings.runAgain("kafka", "orders-topics", "creates topics");
         ChangeReport report = new ChangeReport(List.of());
-        report.add(definition(), Map.of(), Changes.none().with(findings.others()));
+        report.add(definition(), Changes.none().with(findings.others()));
         List<String> lines = new ArrayList<>();
 
         report.log(new Log() {
@@ -163,7 +163,7 @@ class ChangeReportTest {
     private static ChangeReport report(List<String> accepted, boolean isVersioned, Path... manifests) {
         Definition definition = definition();
         ChangeReport report = new ChangeReport(accepted);
-        report.add(definition, Map.of(), new Changes(List.of(ONE, TWO), List.of(), List.of()));
+        report.add(definition, new Changes(List.of(ONE, TWO), List.of(), List.of()));
         report.comparedWith(definition, new ComparedFolders(List.of(manifests), isVersioned));
         return report;
     }

@@ -50,7 +50,7 @@ class RenderedFoldersTest {
                                 name, Comparator.comparing(ModuleDescriptor.Version::parse))))
                 .replacedBy(cluster, rendered, writer -> !writer.equals(Optional.of(of("Elsewhere", "")))).stream()
                         .findFirst()
-                        .map(folder -> new OutputFolder(folder).committed())
+                        .map(folder -> folder.manifests().committed())
                         .orElseGet(TreeMap::new);
     }
 
@@ -73,7 +73,7 @@ class RenderedFoldersTest {
     }
 
     @Test
-    void ofVersionsTheNewestOtherOne() {
+    void ofVersionsTheHighest() {
         Optional<String> version = Optional.of("1.11");
         assertThat(replaced(version, ORDERS)).isEmpty();
 
@@ -81,8 +81,10 @@ class RenderedFoldersTest {
         assertThat(replaced(version, ORDERS)).containsValue("own");
 
         write("orders/1.9", "older");
-        write("orders/1.10", "newest");
-        assertThat(replaced(version, ORDERS)).containsValue("newest");
+        write("orders/1.10", "previous");
+        assertThat(replaced(version, ORDERS)).containsValue("own");
+        assertThat(replaced(Optional.of("1.9"), ORDERS)).containsValue("own");
+        assertThat(replaced(Optional.of("1.12"), ORDERS)).containsValue("own");
     }
 
     @Test
@@ -157,6 +159,7 @@ class RenderedFoldersTest {
                                 "prod/orders",
                                 Map.of("prod/orders", new Manifests(ORDERS, brokers("kafka", 3))),
                                 writer -> true))
+                .map(folder -> folder.path().resolve("manifests"))
                 .containsExactly(
                         directory.resolve("orders/manifests"), directory.resolve("production/orders/manifests"));
     }
@@ -170,6 +173,7 @@ class RenderedFoldersTest {
 
         assertThat(new RenderedFolders(directory, Optional.empty())
                         .replacedBy("production/orders", rendered, writer -> true))
+                .map(folder -> folder.path().resolve("manifests"))
                 .containsExactly(directory.resolve("prod/orders/manifests"));
     }
 

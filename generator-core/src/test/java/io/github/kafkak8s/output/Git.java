@@ -14,8 +14,8 @@ import java.util.List;
  *
  * @param folder where it runs
  */
-record Git(Path folder) {
-    String run(String... arguments) {
+public record Git(Path folder) {
+    public String run(String... arguments) {
         assumeTrue(InstalledProgram.onPath("git").isPresent(), "git is not on the PATH");
         List<String> command = new ArrayList<>(
                 List.of("git", "-C", folder.toString(), "-c", "user.name=test", "-c", "user.email=test@example.com"));
