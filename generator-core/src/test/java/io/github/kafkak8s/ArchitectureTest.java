@@ -76,7 +76,7 @@ class ArchitectureTest {
             takeover         records text model layout config scripts containers check yaml
             output           model layout
             definitions      model layout rewrite check resources decorate options pages manifests changes chart
-            folders          changes output definitions
+            folders          model changes output definitions
             goals            records options model layout yaml check changes chart plan output definitions folders
             project          records model check chart plan output definitions folders goals
             """;

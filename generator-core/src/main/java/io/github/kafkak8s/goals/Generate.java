@@ -4,6 +4,7 @@ import io.github.kafkak8s.definitions.Definition;
 import io.github.kafkak8s.definitions.DefinitionProblems;
 import io.github.kafkak8s.folders.ChangeReport;
 import io.github.kafkak8s.folders.Log;
+import io.github.kafkak8s.folders.NamespaceUse;
 import io.github.kafkak8s.output.OutputFolder;
 import java.util.List;
 import java.util.TreeMap;
@@ -92,6 +93,8 @@ public final class Generate {
 
     private void advise() {
         DefinitionProblems.advice(output.found()).forEach(log::warn);
+        NamespaceUse.warnings(output.project().output(), output.project().owners(output.found()))
+                .forEach(log::warn);
         for (Definition definition : output.found()) {
             definition.newerVersions().forEach(newer -> log.info(definition.title() + ": " + newer));
             definition.advice().forEach(advice -> log.warn(definition.title() + ": " + advice));

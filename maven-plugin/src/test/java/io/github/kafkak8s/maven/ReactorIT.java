@@ -126,6 +126,16 @@ class ReactorIT {
         assertThat(root.resolve("plan.md")).content().contains("### one (One)", "### one (Two)");
     }
 
+    @Test
+    void aNamespaceThatTwoModulesCreateIsNamed() throws IOException {
+        String creating = CLUSTER.replace("Shared.NAMESPACE", "Namespace.created(Shared.NAMESPACE)");
+        module("one", USES_SHARED, "One", creating.formatted("One", "one"));
+        module("two", USES_SHARED, "Two", creating.formatted("Two", "two"));
+
+        assertThat(MavenRun.withoutCharts(root, "kafka-k8s:generate").output())
+                .contains("two (Two) in the module two and one (One) in the module one share the Namespace shared.");
+    }
+
     private Path manifest(String cluster) {
         return root.resolve(
                 cluster + "/target/kafka-k8s/" + cluster + "/manifests/60-statefulset-" + cluster + "-broker.yaml");
