@@ -14,7 +14,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
+import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
@@ -54,12 +56,21 @@ class BaselineCatalogueTest {
         for (Way way : Way.values()) {
             Collections.shuffle(changes, random);
             changes.stream()
-                    .filter(change -> !Generator.manifests(change.before()).equals(Generator.manifests(change.after())))
+                    .filter(change -> !objects(change.before(), way).equals(objects(change.after(), way)))
                     // A chart takes seconds.
                     .limit(way == Way.CHART_ONLY ? 1 + count / 10 : count)
                     .forEach(change -> cases.add(Arguments.of(way, change)));
         }
         return cases.stream();
+    }
+
+    /** The files with objects. A chart never contains the Namespace. */
+    private static Map<String, String> objects(KafkaCluster cluster, Way way) {
+        Map<String, String> files = new TreeMap<>(Generator.manifests(cluster));
+        files.keySet()
+                .removeIf(
+                        file -> !file.matches("[0-9]+-.*") || (way == Way.CHART_ONLY && file.contains("-namespace-")));
+        return files;
     }
 
     @ParameterizedTest
