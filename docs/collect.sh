@@ -54,6 +54,7 @@ for process in "$processes"/[0-9]*; do
   [ -n "$file" ] || continue
   cd "$process/cwd" 2>/dev/null
   [ -r "$file" ] || { echo "unreadable $file"; exit 0; }
+  echo "environment $process/environ"
   labelled file "$file"
   printf "%s\n" "heap $heap$overrides"
   [ ! -r "$jaas" ] || labelled jaas "$jaas"
@@ -89,15 +90,21 @@ for dir in $1; do
 done
 printf "\npaths=%s\nmounts=%s\n" "$paths" "$mounts"'
 
-# Runs one of Kafka's tools with the client settings on standard input. Arguments: Kafka's folder, the tool, the server, the tool's options.
-# The tool must not inherit the broker's variables, because it would claim the broker's metrics port and heap.
+# Runs one of Kafka's tools with the client settings on standard input. Arguments: Kafka's folder, the tool, the server, the file with the
+# variables of Kafka's process, the names of the variables that the client settings refer to, and the tool's options.
+# A start script can create such a variable, as Strimzi's does for the keystore's password. The values never leave the pod.
+# The tool must not inherit the broker's other variables, because it would claim the broker's metrics port and heap.
 RUN_TOOL='
+for name in $5; do
+  entry=$(tr "\000\n" "\n\001" <"$4" | while IFS= read -r line; do case $line in ("$name"=*) printf %s "$line" ;; esac; done | tr "\001" "\n")
+  [ -z "$entry" ] || export "$entry"
+done
 unset JMX_PORT KAFKA_JMX_OPTS KAFKA_OPTS KAFKA_LOG4J_OPTS KAFKA_GC_LOG_OPTS JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS
 export KAFKA_HEAP_OPTS="-Xms16m -Xmx96m" KAFKA_JVM_PERFORMANCE_OPTS="-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData" LOG_DIR=/tmp
 PATH=$1/bin:$PATH
 tool=$(command -v "$2.sh" || command -v "$2") || { echo "The image has no $2." >&2; exit 1; }
 server=$3
-shift 3
+shift 5
 # Only root may open the pipe of "kubectl exec" again.
 cat | "$tool" --bootstrap-server "$server" --command-config /dev/stdin "$@"'
 
@@ -156,7 +163,7 @@ function settings_of(file,    lines, count, i, kept) {
   text = substr($0, start + 1)
   if (text == "{" || text == "[") {
     path[depth] = field == "" ? path[depth - 1] : field
-    # Of the logins of Strimzi, import needs only the type.
+    # Of the logins of Strimzi, import needs only the type and the names of the super users.
     closed[depth] = closed[depth - 1] || field ~ /^(authentication|authorization|tieredStorage|jmxOptions|logging)$/
     name = ""
   }
@@ -166,7 +173,7 @@ function settings_of(file,    lines, count, i, kept) {
   parent = path[depth - 1]
   shown = 1
   if (parent == "annotations") shown = field ~ /^(meta[.]helm[.]sh|strimzi[.]io)\//
-  else if (closed[depth - 1]) shown = field == "type"
+  else if (closed[depth - 1]) shown = field == "type" || parent == "superUsers"
   else if (parent == "data" && text ~ /\\n/) text = settings_of(text)
   else if (parent == "data") shown = variable(field, text)
   else if (field == "value" && parent != "tolerations") shown = variable(name, text)
@@ -271,9 +278,12 @@ use_listener() {
 tool() {
   name=$1
   shift
-  { printf '%s\n' "$settings"; printf '%s\n' "$process" | grep '^jaas '; } |
-    awk -v listener="$listener" -v protocol="$protocol" "$CLIENT_SETTINGS" |
-    in_pod "$RUN_TOOL" "$(labelled home | head -n 1)" "$name" "$server" "$@" 2>/dev/null
+  client=$({ printf '%s\n' "$settings"; printf '%s\n' "$process" | grep '^jaas '; } |
+    awk -v listener="$listener" -v protocol="$protocol" "$CLIENT_SETTINGS")
+  # A reference to a variable has the form ${PROVIDER:NAME}.
+  variables=$(printf '%s\n' "$client" | tr '$' '\n' | sed -n 's/^{[^:}]*:\([A-Za-z_][A-Za-z0-9_]*\)}.*/\1/p' | sort -u | tr '\n' ' ')
+  printf '%s\n' "$client" |
+    in_pod "$RUN_TOOL" "$(labelled home | head -n 1)" "$name" "$server" "$(labelled environment)" "$variables" "$@" 2>/dev/null
 }
 
 # Prefers the brokers' own listener. With ACLs, Kafka would show a client without a login no topic, and no error either.

@@ -147,6 +147,7 @@ class CollectScriptTest {
                 spec:
                   kafka:
                     config: {rsm.config.key.id: HUSH}
+                    authorization: {type: opa, url: HUSH, superUsers: [chief]}
                     listeners: [{name: a, authentication: {type: custom, listenerConfig: {any: HUSH}}}]
                 """);
         pod.write("server.properties", SETTINGS + SASL + """
@@ -175,6 +176,7 @@ class CollectScriptTest {
                 .contains(
                         "sasl.jaas.config=(hidden) user_a= user_shop=\n",
                         "num.io.threads=5",
+                        "chief",
                         "rsm.config.s3.access.id=(hidden)");
         assertThat(collect().instance("orders").refusal()).contains("setting:rsm.config.s3.access.id");
     }
@@ -234,6 +236,28 @@ class CollectScriptTest {
                 .containsEntry("security.protocol", "SASL_PLAINTEXT")
                 .containsEntry("sasl.mechanism", "PLAIN")
                 .containsEntry("sasl.jaas.config", entry);
+    }
+
+    /** Strimzi's start script creates the password, so only Kafka's process has the variable. */
+    @Test
+    void theToolsGetTheVariablesThatTheirSettingsName() throws IOException, InterruptedException {
+        pod.write("server.properties", SETTINGS + """
+                listeners=REPLICATION-9091://0.0.0.0:9091
+                listener.security.protocol.map=REPLICATION-9091:SSL
+                inter.broker.listener.name=REPLICATION-9091
+                config.providers=strimzienv
+                listener.name.replication-9091.ssl.keystore.password=${strimzienv:CERTS_STORE_PASSWORD}
+                listener.name.replication-9091.ssl.truststore.certificates=${strimzienv\\:CA}
+                """);
+        pod.write("proc/7/environ", "CERTS_STORE_PASSWORD=HUSH $x=*\0CA=one\ntwo\0UNNAMED=a\nCA=b\0");
+        pod.program(
+                "kafka/bin/kafka-topics.sh",
+                "cat >'~/client.properties'; printf %s \"$CERTS_STORE_PASSWORD|$CA|$UNNAMED\" >'~/variables'");
+
+        assertThat(pod.collect() + pod.read("messages")).doesNotContain("HUSH");
+        assertThat(pod.read("variables")).isEqualTo("HUSH $x=*|one\ntwo|");
+        assertThat(pod.read("client.properties"))
+                .contains("\nssl.keystore.password=${strimzienv:CERTS_STORE_PASSWORD}", "config.providers=strimzienv");
     }
 
     @Test
