@@ -83,7 +83,7 @@ nav:
     - Ports, permissions and Secrets: docs/reference/network.md
     - Error messages of clients: docs/reference/client-errors.md
     - Your own images: docs/reference/own-images.md
-    - Input of import: docs/reference/import.md
+    - Input and checks of import: docs/reference/import.md
     - What MirrorMaker copies: docs/reference/mirror-maker.md
     - Rules for decorations: docs/reference/decorations.md
     - Pods with an empty disk: docs/reference/empty-disks.md

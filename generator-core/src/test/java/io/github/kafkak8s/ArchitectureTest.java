@@ -73,7 +73,7 @@ class ArchitectureTest {
             chart.frame      text model layout facts config scripts containers check resources yaml chart.discovery chart.values chart.switches config.versions changes
             chart            records model layout rewrite config scripts containers resources yaml chart.template chart.discovery chart.values chart.switches chart.frame
             plan             records model layout facts check yaml changes options
-            takeover         records text model layout config scripts containers check yaml
+            takeover         records text model layout config scripts containers check resources yaml
             output           model layout
             definitions      model layout rewrite check resources decorate options pages manifests changes chart
             folders          model changes output definitions

@@ -73,7 +73,7 @@ class CollectedIT extends HandWrittenLife {
         assertThat(after).containsKey("0 broker.rack").doesNotContainEntry("0 broker.rack", "null");
         assertThat(changed)
                 .noneMatch(key -> key.endsWith("broker.rack"))
-                .allSatisfy(key -> assertThat(project.page()).contains("| mine-0 | `" + key.substring(2) + "` |"));
+                .allSatisfy(key -> assertThat(project.page()).contains("| mine | `" + key.substring(2) + "` |"));
         assertThat(clusterIp()).isEqualTo("None");
     }
 

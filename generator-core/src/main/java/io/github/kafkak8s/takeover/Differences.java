@@ -1,12 +1,10 @@
 package io.github.kafkak8s.takeover;
 
-import io.github.kafkak8s.layout.DataVolume;
 import io.github.kafkak8s.layout.Endpoint;
-import io.github.kafkak8s.layout.Layout;
 import io.github.kafkak8s.layout.Names;
 import io.github.kafkak8s.layout.PodSet;
 import io.github.kafkak8s.model.KafkaCluster;
-import io.github.kafkak8s.model.storage.ExistingClaim;
+import io.github.kafkak8s.takeover.comparison.Rendering;
 import io.github.kafkak8s.takeover.running.KafkaSet;
 import io.github.kafkak8s.takeover.running.Place;
 import java.util.ArrayList;
@@ -19,19 +17,19 @@ final class Differences {
 
     static List<String> of(KafkaCluster cluster, List<KafkaSet> sets) {
         List<String> differences = new ArrayList<>();
+        Rendering rendering = Rendering.of(cluster);
         for (KafkaSet set : sets) {
-            Layout.of(cluster).podSets().stream()
-                    .filter(podSet ->
-                            podSet.name().equals(set.name()) && podSet.group().count() == set.replicas())
-                    .findFirst()
+            rendering
+                    .successor(set.name())
+                    .filter(podSet -> podSet.group().count() == set.replicas())
                     .ifPresentOrElse(
-                            podSet -> compare(podSet, set, differences),
+                            podSet -> compare(rendering, podSet, set, differences),
                             () -> differences.add("the StatefulSet " + set.name() + " or one of its pods"));
         }
         return differences;
     }
 
-    private static void compare(PodSet podSet, KafkaSet set, List<String> differences) {
+    private static void compare(Rendering rendering, PodSet podSet, KafkaSet set, List<String> differences) {
         set.service()
                 .filter(service -> !podSet.service().equals(service))
                 .ifPresent(service -> differences.add("the Service " + service));
@@ -39,11 +37,7 @@ final class Differences {
                 .filter(place -> place.claim().isPresent())
                 .map(place -> place.name() + "/" + place.folder())
                 .toList();
-        List<String> same = DataVolume.ofRecords(podSet).stream()
-                .map(data -> (data.volume() instanceof ExistingClaim claim ? claim.claimName() : data.name()) + "/"
-                        + data.folder())
-                .toList();
-        if (!claims.isEmpty() && !same.equals(claims)) {
+        if (!claims.isEmpty() && !rendering.logFolders(podSet).equals(claims)) {
             differences.add("the folders " + claims + " on the volume claims of " + set.name());
         }
         for (int ordinal = 0; ordinal < set.replicas(); ordinal++) {

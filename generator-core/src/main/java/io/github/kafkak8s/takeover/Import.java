@@ -2,6 +2,7 @@ package io.github.kafkak8s.takeover;
 
 import io.github.kafkak8s.model.KafkaCluster;
 import io.github.kafkak8s.takeover.collected.RunningPod;
+import io.github.kafkak8s.takeover.description.Described;
 import io.github.kafkak8s.takeover.description.Obstacles;
 import io.github.kafkak8s.takeover.description.RunningBrokers;
 import io.github.kafkak8s.takeover.input.Field;
@@ -174,9 +175,8 @@ public final class Import {
 
     private Result takeover(Workloads running) {
         JaasEntries entries = new JaasEntries(found.name());
-        RunningBrokers brokers = new RunningBrokers(running, entries, request.kubectlImage());
-        JavaExpression<KafkaCluster> description = brokers.describe(request.accepted());
-        KafkaCluster cluster = description.value();
+        Described described = new RunningBrokers(running, entries, request.kubectlImage()).describe(request.accepted());
+        KafkaCluster cluster = described.cluster().value();
         List<String> differences = Differences.of(cluster, running.sets());
         if (!differences.isEmpty()) {
             throw new ImportException("The description would not match the running cluster, so import wrote nothing."
@@ -190,32 +190,35 @@ public final class Import {
         SortedMap<String, String> pages = new TreeMap<>(logins.files());
         pages.put(
                 PAGE,
-                TakeoverPage.of(installation, brokers.caveats(), logins, topicSteps(cluster))
-                        + SettingsSection.ofTakeover(running.sets(), cluster)
+                TakeoverPage.of(installation, described, logins, topicSteps(cluster))
+                        + SettingsSection.ofTakeover(running.sets(), described.changes())
                         + OutcomeTable.of(running.objects(), Installation.own(running.sets())));
         if (!installation.isRelease() && !installation.isCollected()) {
             pages.put(installation.beforeFile(), installation.before());
         }
         return result(
-                description, pages, "A Kafka cluster that was taken over, with its data, from another installation.");
+                described.cluster(),
+                pages,
+                "A Kafka cluster that was taken over, with its data, from another installation.");
     }
 
     /** @param own the objects of the old cluster */
-    private Result newCluster(JavaExpression<KafkaCluster> description, JaasEntries entries, List<Field> own) {
-        KafkaCluster cluster = description.value();
+    private Result newCluster(Described described, JaasEntries entries, List<Field> own) {
+        KafkaCluster cluster = described.cluster().value();
         LoginSteps logins = new LoginSteps(cluster, entries, request.folder(FOLDER, cluster));
         SortedMap<String, String> pages = new TreeMap<>(logins.files());
         pages.put(
                 PAGE,
                 NewClusterPage.of(
-                                cluster,
+                                described,
                                 found,
                                 request.folder(request.rendered(), cluster),
                                 logins,
                                 topicSteps(cluster))
-                        + (found instanceof Workloads running ? SettingsSection.ofMove(running.sets()) : "")
+                        + SettingsSection.ofMove(found, described.changes())
                         + OutcomeTable.of(found.objects(), own));
-        return result(description, pages, "A new Kafka cluster that copies the records of another installation.");
+        return result(
+                described.cluster(), pages, "A new Kafka cluster that copies the records of another installation.");
     }
 
     private TopicSteps topicSteps(KafkaCluster cluster) {

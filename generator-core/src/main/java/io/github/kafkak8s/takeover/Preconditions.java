@@ -3,6 +3,7 @@ package io.github.kafkak8s.takeover;
 import io.github.kafkak8s.takeover.collected.RunningPod;
 import io.github.kafkak8s.takeover.collected.RunningPods;
 import io.github.kafkak8s.takeover.description.Obstacles;
+import io.github.kafkak8s.takeover.description.Versions;
 import io.github.kafkak8s.takeover.input.ImportException;
 import io.github.kafkak8s.takeover.page.NodeFilesCommand;
 import io.github.kafkak8s.takeover.running.HiddenSettings;
@@ -27,6 +28,12 @@ final class Preconditions {
         for (KafkaSet set : running.sets()) {
             if (set.replicas() == 0) {
                 problems.add(set.object() + ": has no pods. Scale it back up, and export the objects again.");
+            }
+            if (set.version().filter(version -> version.isBefore(0, 11)).isPresent()) {
+                problems.add(set.container().at("image") + ": "
+                        + set.container().text("image") + " contains a Kafka older than 0.11."
+                        + " New brokers cannot join such brokers, and MirrorMaker cannot read the settings of their topics."
+                        + Versions.UPGRADE_FIRST);
             }
             // Between the two, there are controllers that no description has: new pods would end the migration, or lose
             // it.

@@ -81,6 +81,17 @@ public record Attempt(
                 mirrors));
     }
 
+    /** The names that the refusal asks the user to accept; none if the import succeeds. */
+    String[] consents() {
+        try {
+            run();
+            return new String[0];
+        } catch (ImportException refusal) {
+            assertThat(refusal).hasMessageContaining("accept=");
+            return refusal.getMessage().replaceFirst("(?s).*accept=", "").split(",", -1);
+        }
+    }
+
     /** The description in one line, without comments. */
     String source() {
         return run().source()

@@ -70,7 +70,7 @@ class CollectedTest {
                     """));
 
     /** With one more setting in each pod, in which # is the pod's number. */
-    private static Attempt with(String setting) {
+    static Attempt with(String setting) {
         return COLLECTED.text(COLLECTED
                 .objects()
                 .replaceAll(
@@ -96,7 +96,7 @@ class CollectedTest {
                 .doesNotContain("retention");
         assertThat(result.page())
                 .containsPattern("KAFKA_LOG_RETENTION_MINUTES.*the pods run without log.retention.minutes")
-                .contains("| orders-0 | `default.replication.factor` | not set | `3` |")
+                .contains("| orders | `default.replication.factor` | `1 (default)` | `3` |")
                 .doesNotContain("| `num.partitions` |", "RunningPod orders-1");
         assertThat(CompiledSource.define(folder, result.className(), result.source()))
                 .isEqualTo(result.cluster());
@@ -161,10 +161,23 @@ class CollectedTest {
     }
 
     @Test
+    void aMoveFromStrimziStopsWithoutTheDynamicSettings() {
+        Attempt strimzi = Attempt.of("guesses/class-of-strimzis-image")
+                .accept("setting:principal.builder.class")
+                .plus("{apiVersion: kafka-k8s/v1, kind: Collection, metadata: {name: collect.sh, namespace: shop}}\n");
+
+        assertThat(strimzi.refusal()).endsWith("accept=dynamic:orders");
+        assertThat(strimzi.plus(POD.replace("orders-#", "orders-all-0").replace("#", "0"))
+                        .refusal())
+                .endsWith("accept=dynamic:orders");
+    }
+
+    @Test
     void withZooKeeperTheDisksNeedNoClusterId() {
         assertThat(Attempt.of("plain")
                         .meta("pod=orders-0\nbroker.id=7\n")
                         .version("2.0.1")
+                        .accept("version:orders")
                         .source())
                 .contains(".firstNodeId(7)");
     }
@@ -187,7 +200,7 @@ class CollectedTest {
 
         assertThat(result.source()).contains("Rack.ofZone(Image.of(\"registry.example.com/kubectl:1.34.0\"))");
         assertThat(result.page())
-                .contains("can-i create clusterroles", "`broker.rack` | `zone-0` | computed when the pod starts");
+                .contains("can-i create clusterroles", "`broker.rack` | `zone-0` | `computed when the pod starts`");
         assertThat(CompiledSource.define(folder, result.className(), result.source()))
                 .isEqualTo(result.cluster());
         assertThatThrownBy(() -> withZones("no image"))

@@ -202,7 +202,7 @@ class GuessesTest {
     }
 
     @Test
-    void aPoolInheritsNoRetentionWithoutAWord() {
+    void aPoolKeepsItsOwnRetention() {
         Attempt one = Attempt.of("plain");
         String hour = "log.retention.hours=1";
         Attempt both = one.replace("auto.create.topics.enable=false", hour)
@@ -211,7 +211,7 @@ class GuessesTest {
                 .ids("more", 8)
                 .version("3.9.1");
 
-        assertThat(both.refusal()).contains("these brokers run without log.retention.hours");
+        assertThat(ImportedManifests.of(both.run()).settings("more")).containsEntry("log.retention.hours", "168");
         assertThat(both.replace("auto.create.topics.enable=false", hour + "68").source())
                 .containsSubsequence(".brokerPool(", "\"log.retention.hours\", \"168\"");
     }

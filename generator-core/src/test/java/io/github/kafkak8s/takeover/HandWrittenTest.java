@@ -223,7 +223,12 @@ class HandWrittenTest {
                                 ""),
                         "clients outside Kubernetes use the listener CLIENT, but not every broker"),
                 arguments(
-                        set(env("{name: KAFKA_SUPER_USERS, value: \"User:a\\nUser:b\"}"), ""),
+                        set(
+                                env(
+                                        "{name: KAFKA_AUTHORIZER_CLASS_NAME, value: kafka.security.authorizer.AclAuthorizer}",
+                                        "{name: KAFKA_ALLOW_EVERYONE_IF_NO_ACL_FOUND, value: true}",
+                                        "{name: KAFKA_SUPER_USERS, value: \"User:a\\nUser:b\"}"),
+                                ""),
                         "kafka-k8s.accept=setting:super.users"),
                 arguments(
                         set(env("{name: KAFKA_LISTENERS, value: 'PLAINTEXT://:${PORT}'}"), ""),
@@ -233,7 +238,8 @@ class HandWrittenTest {
     /** Its command must run in the old pods. */
     @Test
     void thePageAsksOldToolsInTheirWay() {
-        assertThat(read(set(env(), "").replace("7.6.0", "5.0.1")).page())
+        assertThat(read(set(env(), "").replace("7.6.0", "5.0.1"), "version:orders")
+                        .page())
                 .contains("for which in under-replicated;", "--zookeeper zk --describe --$which-partitions");
         assertThat(read(set(env("{name: KAFKA_LISTENERS, value: 'PLAINTEXT://$(POD_IP):9092'}"), ""))
                         .page())

@@ -18,6 +18,7 @@ public final class ImportScripts {
                 Attempt.ofCase("one-user").run(),
                 Attempt.ofCase("one-user").mirror().run(),
                 Attempt.ofCase("plain-users-only")
+                        .accept("listener:INTERNAL")
                         .replace("CLIENT:SASL_PLAINTEXT", "CLIENT:SASL_SSL")
                         .run(),
                 CollectedTest.COLLECTED

@@ -24,7 +24,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** What an import writes is Java that says the same as the installation. */
 class ImportTest {
-    static final String[] ALL = {"listener:EXTERNAL", "listener:OUTSIDE", "listener:tls", "records:mine-kafka"};
+    static final String[] ALL = {
+        "listener:EXTERNAL", "listener:OUTSIDE", "listener:tls", "records:mine-kafka", "version:mine-kafka"
+    };
 
     @ParameterizedTest
     @EnumSource
@@ -228,9 +230,10 @@ class ImportTest {
         assertThat(own.run().page()).doesNotContain("overwrites yours", "Kafka is down");
         assertThat(own.replace("kafka-conf\n", "kafka-config\n")
                         .replace("replicas: 3", "replicas: 1")
+                        .accept("overwrite:kafka-config")
                         .run()
                         .page())
-                .contains("The new ConfigMap `kafka-config` overwrites yours", "Kafka is down");
+                .contains("ConfigMap kafka-config", "overwrites yours", "Kafka is down");
     }
 
     /** The rollback restores only what the old pods use. */
@@ -243,9 +246,9 @@ class ImportTest {
                   data: {bootstrap: "kafka:9092"}
                 kind: List""");
 
-        assertThat(other.run().page())
-                .contains("The new ConfigMap `kafka-config` overwrites yours", "a rollback may not restore it")
-                .doesNotContain("a rollback restores yours");
+        assertThat(other.refusal())
+                .contains("overwrites yours", "a rollback may not restore it", "accept=overwrite:kafka-config")
+                .doesNotContain("rollback restores");
         assertThat(other.replace(
                                 "name: kafka-config, ",
                                 "name: kafka-config, labels: {app.kubernetes.io/managed-by: kafka-k8s}, ")
@@ -362,7 +365,7 @@ class ImportTest {
     @Test
     void whatKafkaNeverKnewStopsNobody() {
         assertThat(Source.BITNAMI_17.read().page())
-                .contains("_INTERVALS_MS]` | not carried over: is not a broker setting in Kafka 3.9.2. Did you mean"
+                .contains("_INTERVALS_MS]` | not carried over: Apache Kafka does not know this setting. Did you mean"
                         + " log.retention.check.interval.ms? |");
     }
 

@@ -11,12 +11,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Whoever logs in to the old brokers can log in to the new ones, or the import says who cannot. */
 class LoginsTest {
-    private static final Attempt CLIENTS_ONLY = Attempt.ofCase("plain-users-only");
+    private static final Attempt CLIENTS_ONLY =
+            Attempt.ofCase("plain-users-only").accept("listener:INTERNAL", "listener:PLAINTEXT_INTERNAL");
 
     @ParameterizedTest
     @ValueSource(strings = {"plain-users", "plain-users-only"})
     void aJaasEntryInASecretIsUsedAsItIs(String name) {
-        Attempt attempt = Attempt.ofCase(name);
+        Attempt attempt = Attempt.ofCase(name).accept("listener:INTERNAL");
 
         assertThat(attempt.source())
                 .contains("Listener.inherited(\"client\", 9092).plainUsers(PlainUsers.jaas(\"kafka-users\", \"jaas\"))")

@@ -219,7 +219,7 @@ class NewClusterTest {
                         .run()
                         .page()
                         .lines()
-                        .filter(line -> line.contains("listeners[tls]")))
+                        .filter(line -> line.contains("listeners[tls]` |")))
                 .singleElement()
                 .asString()
                 .contains("not carried over");

@@ -42,7 +42,8 @@ class PublicManifestsTest {
                         Listener.inherited("internal", 9092)
                         Access.addresses("203.0.113.7:19090", "203.0.113.7:19091", "203.0.113.7:19092")
                         """),
-                arguments(of("connect-beside-scram").ids("changes", 1), """
+                arguments(
+                        of("connect-beside-scram").ids("changes", 1).accept("listener:INTERNAL", "user:changes"), """
                         .logFolder("store")
                         .clusterDomain("site.lan")
                         .set("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer")
@@ -109,7 +110,7 @@ class PublicManifestsTest {
                         Listener.plaintext("internal", 29092).anyPeer()
                         """),
                 arguments(of("folder-per-pod-foreign-variables").mirror(), """
-                        .storageClass("for-logs"))).listeners(
+                        .storageClass("for-logs")).config(c -> c.set("min.insync.replicas", "1"))).listeners(
                         """),
                 arguments(of("legacy-image-voter-behind-cluster-ip").ids("sensors", 1), """
                         .set("num.partitions", "6")
@@ -151,6 +152,29 @@ class PublicManifestsTest {
             """)
     void eachRefusalHasTheTrueReason(String name, String reason) {
         assertThat(of(name).ids("orders", 0, 1, 2).refusal()).contains(reason);
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+            # input                         | needs consent           | open ports | rendered settings
+            two-replicas-both-in-sync       | ''                      | 9092 9093  | min.insync.replicas=2 auto.create.topics.enable=false
+            client-port-between-brokers     | ''                      | 9092 9093  | min.insync.replicas=1 log.retention.ms=-1
+            variables-in-taken-name         | overwrite:events-config | 29092      | min.insync.replicas=1 log.retention.hours=24
+            script-in-taken-name            | overwrite:events-config | 9092       | min.insync.replicas=2 num.partitions=3
+            node-port-and-jmx               | service:entry           | 9092       | min.insync.replicas=2
+            only-internal-topics-replicated | ''                      | 9092       | min.insync.replicas=1 log.dirs=/bitnami/kafka/data
+            port-forward-and-taken-name     | overwrite:events-config | 9092 29092 | num.partitions=3
+            root-on-own-claim               | user:events             | 9092       | log.dirs=/bitnami/kafka/data
+            rendered-chart-with-defaults    | ''                      | 9092       | min.insync.replicas=1 message.max.bytes=1000012
+            headless-name-advertised        | ''                      | 9092       | log.dirs=/var/lib/kafka/data
+            """)
+    void noClientStopsWithoutConsent(String name, String consent, String ports, String settings) {
+        Attempt attempt = of(name).ids("events", 0, 1, 2, 3);
+        ImportedManifests written = ImportedManifests.of(attempt.accept(consent).run());
+
+        assertThat(String.join(",", attempt.consents())).isEqualTo(consent);
+        assertThat(written.openPorts("events")).containsExactlyInAnyOrder(ports.split(" ", -1));
+        assertThat(written.settings("events").entrySet()).map(Object::toString).contains(settings.split(" ", -1));
     }
 
     @ParameterizedTest(name = "[{index}]")

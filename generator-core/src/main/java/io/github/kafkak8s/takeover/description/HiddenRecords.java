@@ -1,6 +1,7 @@
 package io.github.kafkak8s.takeover.description;
 
 import io.github.kafkak8s.takeover.collected.RunningPods;
+import io.github.kafkak8s.takeover.input.ImportProblems;
 import io.github.kafkak8s.takeover.running.Distribution;
 import io.github.kafkak8s.takeover.running.KafkaSet;
 import io.github.kafkak8s.takeover.running.Place;

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** How pods talk to each other: as the old ones do, for as long as both run side by side. {@link Obstacles} names what cannot be kept. */
-record InheritedOptions(Workloads running, JaasEntries entries) {
+record InheritedOptions(Workloads running, List<String> clientListeners, JaasEntries entries) {
     static final String TO_BROKERS = "sasl.mechanism.inter.broker.protocol";
     static final String TO_CONTROLLERS = "sasl.mechanism.controller.protocol";
 
@@ -80,7 +80,7 @@ record InheritedOptions(Workloads running, JaasEntries entries) {
     /** The listeners without TLS at which clients log in with PLAIN. */
     private List<String> withPlain() {
         KafkaListeners listeners = brokers().listeners();
-        return listeners.ofClients().stream()
+        return clientListeners.stream()
                 .filter(name -> listeners.protocol(name).equals("SASL_PLAINTEXT"))
                 .filter(name -> listeners.mechanisms(name).contains("PLAIN"))
                 .toList();

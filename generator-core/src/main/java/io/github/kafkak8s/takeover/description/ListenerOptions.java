@@ -5,6 +5,7 @@ import io.github.kafkak8s.model.listener.Access;
 import io.github.kafkak8s.model.listener.Certificates;
 import io.github.kafkak8s.model.listener.Listener;
 import io.github.kafkak8s.takeover.input.Field;
+import io.github.kafkak8s.takeover.input.ImportProblems;
 import io.github.kafkak8s.takeover.input.Outcome;
 import io.github.kafkak8s.takeover.java.JavaExpression;
 import io.github.kafkak8s.takeover.running.KafkaListeners;
@@ -36,7 +37,7 @@ record ListenerOptions(
     List<JavaExpression<Listener>> ofClients() {
         KafkaListeners listeners = brokers.listeners();
         List<JavaExpression<Listener>> clients = new ArrayList<>();
-        for (String name : listeners.ofClients()) {
+        for (String name : inherited.clientListeners()) {
             OldListener old = OldListener.of(brokers, outside, name);
             listener(old)
                     .flatMap(listener ->

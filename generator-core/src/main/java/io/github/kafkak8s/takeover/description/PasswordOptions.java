@@ -3,6 +3,7 @@ package io.github.kafkak8s.takeover.description;
 import io.github.kafkak8s.model.listener.Listener;
 import io.github.kafkak8s.model.listener.PlainUsers;
 import io.github.kafkak8s.takeover.input.Field;
+import io.github.kafkak8s.takeover.input.ImportProblems;
 import io.github.kafkak8s.takeover.java.JavaExpression;
 import io.github.kafkak8s.takeover.running.JaasEntries;
 import io.github.kafkak8s.takeover.running.KafkaListeners;

@@ -5,7 +5,6 @@ import io.github.kafkak8s.model.pod.PodSecurity;
 import io.github.kafkak8s.takeover.input.Field;
 import io.github.kafkak8s.takeover.input.Outcome;
 import io.github.kafkak8s.takeover.java.JavaExpression;
-import io.github.kafkak8s.takeover.running.Distribution;
 import io.github.kafkak8s.takeover.running.KafkaSet;
 import io.github.kafkak8s.takeover.running.KafkaSettings;
 import java.time.Duration;
@@ -84,14 +83,12 @@ public record PodOptions(KafkaSet set, String path, Choices choices) {
     private <G extends PodGroup<G>> JavaExpression<G> security(JavaExpression<G> pods) {
         Field ofPod = set.pod().at("securityContext");
         Field ofContainer = set.container().at("securityContext");
-        Field user = ofContainer.at("runAsUser").isPresent() ? ofContainer.at("runAsUser") : ofPod.at("runAsUser");
+        Field user = set.securityContext("runAsUser");
         ofPod.otherwise(Outcome.OURS, "the new pods run as an unprivileged user");
         ofContainer.otherwise(Outcome.OURS, "the new pods run as an unprivileged user");
-        // That of Bitnami's images, which must be able to write the files again after a way back.
-        boolean isOfImage = !user.isPresent() && set.distribution() == Distribution.BITNAMI;
-        Optional<Long> id = isOfImage ? Optional.of(1001L) : choices.take(user, path + ".security", Long::valueOf);
+        // The same user must be able to write the files again after a rollback.
+        Optional<Long> id = user.isPresent() ? choices.take(user, path + ".security", Long::valueOf) : set.imageUser();
         if (id.isEmpty() || id.get() == 0) {
-            user.otherwise(Outcome.OURS, "the kubelet assigns the existing files to the new pods' group");
             return pods;
         }
         long files = choices.take(ofPod.at("fsGroup"), path + ".security.fsGroup", Long::valueOf)

@@ -9,6 +9,7 @@ import io.github.kafkak8s.model.pod.Image;
 import io.github.kafkak8s.takeover.collected.RunningPods;
 import io.github.kafkak8s.takeover.input.Field;
 import io.github.kafkak8s.takeover.input.ImportException;
+import io.github.kafkak8s.takeover.input.ImportProblems;
 import io.github.kafkak8s.takeover.java.JavaExpression;
 import io.github.kafkak8s.takeover.running.KafkaSet;
 import io.github.kafkak8s.takeover.running.KafkaSettings;

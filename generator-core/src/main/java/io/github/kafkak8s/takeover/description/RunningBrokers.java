@@ -8,8 +8,11 @@ import io.github.kafkak8s.model.listener.Inherited;
 import io.github.kafkak8s.model.listener.Listener;
 import io.github.kafkak8s.model.listener.Security;
 import io.github.kafkak8s.model.network.Networking;
+import io.github.kafkak8s.takeover.comparison.Comparison;
 import io.github.kafkak8s.takeover.input.ImportException;
+import io.github.kafkak8s.takeover.input.ImportProblems;
 import io.github.kafkak8s.takeover.java.JavaExpression;
+import io.github.kafkak8s.takeover.running.ClientListeners;
 import io.github.kafkak8s.takeover.running.ClusterDomain;
 import io.github.kafkak8s.takeover.running.Installations.Workloads;
 import io.github.kafkak8s.takeover.running.JaasEntries;
@@ -31,7 +34,7 @@ public final class RunningBrokers {
     private final JaasEntries entries;
     private final Optional<String> kubectlImage;
     private final Choices choices = new Choices();
-    private List<String> caveats = List.of();
+    private final List<String> clientListeners;
 
     /**
      * For an installation without {@link Obstacles}.
@@ -41,6 +44,7 @@ public final class RunningBrokers {
     public RunningBrokers(Workloads running, JaasEntries entries, Optional<String> kubectlImage) {
         this.running = running;
         this.sets = running.sets();
+        this.clientListeners = ClientListeners.of(running);
         this.entries = entries;
         this.kubectlImage = kubectlImage;
     }
@@ -51,13 +55,8 @@ public final class RunningBrokers {
      * @param accepted names of findings that somebody has accepted
      * @throws ImportException if there are others, or something that nobody can accept
      */
-    public JavaExpression<KafkaCluster> describe(Set<String> accepted) {
-        return choices.describe(accepted, this::cluster, "\n" + Obstacles.WAY_OUT);
-    }
-
-    /** After {@link #describe}: the findings that somebody has accepted, and risks that need no consent. */
-    public List<String> caveats() {
-        return caveats;
+    public Described describe(Set<String> accepted) {
+        return choices.describe(accepted, this::cluster, Comparison.ofTakeover(sets), "\n" + Obstacles.WAY_OUT);
     }
 
     private JavaExpression<KafkaCluster> cluster(ImportProblems findings) {
@@ -67,6 +66,7 @@ public final class RunningBrokers {
                 sets.stream().filter(set -> !set.isBroker()).findFirst();
         KafkaSet first = brokers.get(0);
         KafkaVersion version = Versions.of(first, findings);
+        sets.forEach(set -> Versions.checkUpgrade(set, version, findings));
         sets.forEach(set -> HiddenRecords.check(set, findings));
         RackOptions racks = new RackOptions(brokers, kubectlImage, findings);
         JavaExpression<KafkaCluster> cluster = JavaExpression.of(KafkaCluster::named, running.name())
@@ -95,13 +95,12 @@ public final class RunningBrokers {
             cluster = cluster.with(
                     KafkaCluster::brokerPool, pool, SettingOptions.write(options.of(more, path, settings), ofPool));
         }
-        InheritedOptions connections = new InheritedOptions(running, entries);
+        InheritedOptions connections = new InheritedOptions(running, clientListeners, entries);
         ListenerOptions listeners =
                 new ListenerOptions(running.name(), first, new OutsideServices(brokers), connections, findings);
         List<JavaExpression<Listener>> clients = listeners.ofClients();
         JavaExpression<Inherited> inherited = connections.of();
         Optional<String> bootstrap = listeners.bootstrap(clients);
-        caveats = findings.caveats();
         return cluster.change(
                         KafkaCluster::networking,
                         "n",

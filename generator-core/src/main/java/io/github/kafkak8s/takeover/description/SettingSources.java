@@ -3,6 +3,7 @@ package io.github.kafkak8s.takeover.description;
 import io.github.kafkak8s.takeover.collected.RunningPods;
 import io.github.kafkak8s.takeover.collected.RunningSettings;
 import io.github.kafkak8s.takeover.input.Field;
+import io.github.kafkak8s.takeover.input.ImportProblems;
 import io.github.kafkak8s.takeover.input.Outcome;
 import io.github.kafkak8s.takeover.running.HiddenSettings;
 import io.github.kafkak8s.takeover.running.KafkaSet;

@@ -5,6 +5,7 @@ import io.github.kafkak8s.model.KafkaVersion;
 import io.github.kafkak8s.takeover.collected.RunningPods;
 import io.github.kafkak8s.takeover.input.Field;
 import io.github.kafkak8s.takeover.input.ImportException;
+import io.github.kafkak8s.takeover.input.ImportProblems;
 import io.github.kafkak8s.takeover.input.Outcome;
 import io.github.kafkak8s.takeover.running.ImageVersion;
 import io.github.kafkak8s.takeover.running.KafkaSet;
@@ -16,7 +17,23 @@ public final class Versions {
     private static final List<KafkaVersion> ALL = KafkaVersion.NEWEST;
     private static final KafkaVersion NEWEST = ALL.get(ALL.size() - 1);
 
+    /** The intermediate step that the upgrade notes of Kafka 3.6 ask for (KIP-902). */
+    public static final String UPGRADE_FIRST =
+            " First upgrade the old installation to a Kafka from 2.4 to 3.5, with ZooKeeper 3.5 or newer. Then export the objects again.";
+
     private Versions() {}
+
+    /** Asks for consent to an upgrade that Kafka does not support, but that can work. */
+    static void checkUpgrade(KafkaSet set, KafkaVersion next, ImportProblems findings) {
+        set.version()
+                .filter(running -> running.isBefore(2, 4))
+                .ifPresent(running -> findings.add(
+                        "version:" + set.name(),
+                        set.container().at("image"),
+                        "contains Kafka " + running.line() + ", but Kafka supports a direct upgrade to " + next.line()
+                                + " only from 2.4 on." + " The new brokers may not work with your ZooKeeper."
+                                + UPGRADE_FIRST + " Or move with -Dkafka-k8s.mirror=true."));
+    }
 
     /** The newest patch of the same minor version, or of the next one that there is: Kafka goes on with the data of older versions. */
     static KafkaVersion of(KafkaSet set, ImportProblems findings) {

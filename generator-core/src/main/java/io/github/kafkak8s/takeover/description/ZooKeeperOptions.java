@@ -2,6 +2,7 @@ package io.github.kafkak8s.takeover.description;
 
 import io.github.kafkak8s.model.ZooKeeper;
 import io.github.kafkak8s.takeover.input.Field;
+import io.github.kafkak8s.takeover.input.ImportProblems;
 import io.github.kafkak8s.takeover.java.JavaExpression;
 import io.github.kafkak8s.takeover.running.KafkaSet;
 import java.util.Optional;

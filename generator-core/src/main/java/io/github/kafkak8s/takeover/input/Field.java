@@ -16,6 +16,7 @@ public final class Field {
     private final ForeignYaml.Part source;
     private Optional<Outcome> outcome = Optional.empty();
     private String reason = "";
+    private boolean isDifferent;
 
     // Most of a large input is never looked at, so the children are made when somebody asks for them.
     private Map<String, Field> entries;
@@ -141,6 +142,23 @@ public final class Field {
     /** Says that the description has this field, or what is below these keys, and returns that. */
     public Field keep(String... keys) {
         return at(keys).became(Outcome.KEPT, "");
+    }
+
+    /** Sets the outcome of a field whose value differs in the rendered objects. */
+    public void differs(Outcome outcome, String reason) {
+        became(outcome, reason);
+        isDifferent = true;
+    }
+
+    public boolean isDifferent() {
+        return isDifferent;
+    }
+
+    /** Calls the field kept, unless its value differs for other pods: several StatefulSets can share one ConfigMap. */
+    public void confirm(String reason) {
+        if (!isDifferent) {
+            became(Outcome.KEPT, reason);
+        }
     }
 
     /** Sets the outcome, unless this field already has one. */

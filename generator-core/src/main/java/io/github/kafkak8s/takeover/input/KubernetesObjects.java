@@ -1,5 +1,6 @@
 package io.github.kafkak8s.takeover.input;
 
+import io.github.kafkak8s.layout.Labels;
 import io.github.kafkak8s.records.Spelling;
 import io.github.kafkak8s.yaml.ForeignYaml;
 import java.util.ArrayList;
@@ -157,6 +158,11 @@ public final class KubernetesObjects {
     /** Whether {@code collect.sh} made an object of its own facts. */
     public static boolean isCollected(Field object) {
         return COLLECTED.matcher(object.text("apiVersion")).matches();
+    }
+
+    /** Whether kafka-k8s rendered an object, for example in an earlier attempt at the takeover. */
+    public static boolean isGenerated(Field object) {
+        return object.text("metadata", "labels", Labels.MANAGED_BY).equals("kafka-k8s");
     }
 
     public String namespaceOf(Field object) {

@@ -7,8 +7,10 @@ import io.github.kafkak8s.model.KafkaCluster;
 import io.github.kafkak8s.model.KafkaVersion;
 import io.github.kafkak8s.model.companion.MirrorMaker;
 import io.github.kafkak8s.model.network.Networking;
+import io.github.kafkak8s.takeover.comparison.Comparison;
+import io.github.kafkak8s.takeover.comparison.OldSettings;
 import io.github.kafkak8s.takeover.description.Choices;
-import io.github.kafkak8s.takeover.description.ImportProblems;
+import io.github.kafkak8s.takeover.description.Described;
 import io.github.kafkak8s.takeover.description.OldListener;
 import io.github.kafkak8s.takeover.description.PasswordOptions;
 import io.github.kafkak8s.takeover.description.PodOptions;
@@ -18,6 +20,7 @@ import io.github.kafkak8s.takeover.description.StorageOptions;
 import io.github.kafkak8s.takeover.description.Versions;
 import io.github.kafkak8s.takeover.input.Field;
 import io.github.kafkak8s.takeover.input.ImportException;
+import io.github.kafkak8s.takeover.input.ImportProblems;
 import io.github.kafkak8s.takeover.input.Outcome;
 import io.github.kafkak8s.takeover.java.JavaExpression;
 import io.github.kafkak8s.takeover.running.ClusterDomain;
@@ -55,8 +58,12 @@ public final class CopiedBrokers {
      * @param accepted names of findings that somebody has accepted
      * @throws ImportException if there are others, or something that nobody can accept
      */
-    public JavaExpression<KafkaCluster> describe(Set<String> accepted) {
-        return choices.describe(accepted, this::cluster, "");
+    public Described describe(Set<String> accepted) {
+        List<OldSettings> settings = running.brokers().stream()
+                .map(KafkaSet::withDynamicSettings)
+                .map(OldSettings::of)
+                .toList();
+        return choices.describe(accepted, this::cluster, Comparison.ofMove(running.objects(), settings), "");
     }
 
     private JavaExpression<KafkaCluster> cluster(ImportProblems findings) {
@@ -70,11 +77,7 @@ public final class CopiedBrokers {
         if (first.isCollected()
                 && first.runningSettings().stream()
                         .allMatch(pod -> pod.described().isEmpty())) {
-            findings.add(
-                    "dynamic:" + first.name(),
-                    first.object(),
-                    "collect.sh could not read the dynamic settings, so the new cluster may keep records for a shorter time."
-                            + " Run kafka-configs --describe --entity-type brokers, and add what it lists to the description.");
+            NewCluster.lacksDynamicSettings(first.object(), findings);
         }
         KafkaVersion version = Versions.next(first);
         int oldCount = running.brokers().stream().mapToInt(KafkaSet::replicas).sum();
@@ -115,8 +118,8 @@ public final class CopiedBrokers {
                         service,
                         "clients outside Kubernetes bootstrap from this Service, but the new cluster is reachable only from inside."
                                 + " For outside clients, add a listener with access(…); see docs/outside.md."));
-        cluster =
-                NewCluster.withListeners(cluster, clients, first.hasAuthorizer(), findings, passwords::withPlainUsers);
+        cluster = NewCluster.withListeners(
+                cluster, clients, new AclOptions(OldSettings.of(first), choices), findings, passwords::withPlainUsers);
         selectors(cluster.value(), findings);
         return NewCluster.withMirror(cluster, mirror(), findings);
     }

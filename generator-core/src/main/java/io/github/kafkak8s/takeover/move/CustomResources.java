@@ -1,10 +1,11 @@
 package io.github.kafkak8s.takeover.move;
 
-import io.github.kafkak8s.model.KafkaCluster;
+import io.github.kafkak8s.takeover.comparison.Comparison;
 import io.github.kafkak8s.takeover.description.Choices;
+import io.github.kafkak8s.takeover.description.Described;
 import io.github.kafkak8s.takeover.input.ImportException;
-import io.github.kafkak8s.takeover.java.JavaExpression;
 import io.github.kafkak8s.takeover.running.Installations.Resource;
+import java.util.List;
 import java.util.Set;
 
 /** What somebody asked an operator for, as the description of a new cluster: no pod of an operator can be taken over. */
@@ -14,14 +15,15 @@ public record CustomResources(Resource resource) {
      *
      * @throws ImportException if no description says it
      */
-    public JavaExpression<KafkaCluster> describe(Set<String> accepted) {
+    public Described describe(Set<String> accepted) {
         Choices choices = new Choices();
-        ResourceFields fields = new ResourceFields(choices);
+        ResourceFields fields = new ResourceFields(choices, ResourceSettings.of(resource));
         return choices.describe(
                 accepted,
                 findings -> resource.isOfStrimzi()
                         ? new StrimziResources(resource, fields, findings).describe()
                         : new KafkaclusterResource(resource, fields, findings).describe(),
+                Comparison.ofMove(resource.objects(), List.of(fields.old())),
                 "");
     }
 }

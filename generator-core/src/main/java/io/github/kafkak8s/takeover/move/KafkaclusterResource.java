@@ -14,21 +14,17 @@ import io.github.kafkak8s.model.storage.EmptyDir;
 import io.github.kafkak8s.model.storage.Storage;
 import io.github.kafkak8s.model.unit.Cpu;
 import io.github.kafkak8s.model.unit.Size;
-import io.github.kafkak8s.takeover.description.ImportProblems;
 import io.github.kafkak8s.takeover.description.PlacementOptions;
 import io.github.kafkak8s.takeover.description.SettingOptions;
 import io.github.kafkak8s.takeover.description.ZooKeeperOptions;
 import io.github.kafkak8s.takeover.input.Field;
+import io.github.kafkak8s.takeover.input.ImportProblems;
 import io.github.kafkak8s.takeover.input.Outcome;
 import io.github.kafkak8s.takeover.java.JavaExpression;
 import io.github.kafkak8s.takeover.running.Installations.Resource;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 
 /** A {@code Kafkacluster}, whose brokers need ZooKeeper. */
 record KafkaclusterResource(Resource resource, ResourceFields fields, ImportProblems findings) {
@@ -88,7 +84,8 @@ record KafkaclusterResource(Resource resource, ResourceFields fields, ImportProb
             }
             brokers = brokers.with(Brokers::placement, placement);
         }
-        return SettingOptions.write(settings(spec), brokers.with(Brokers::storage, storage(spec)));
+        return SettingOptions.write(
+                fields.settings(KafkaVersion.V3_9_1, findings), brokers.with(Brokers::storage, storage(spec)));
     }
 
     private JavaExpression<? extends Storage> storage(Field spec) {
@@ -98,20 +95,5 @@ record KafkaclusterResource(Resource resource, ResourceFields fields, ImportProb
                 ? JavaExpression.of(Storage::emptyDir).callIfPresent(EmptyDir::sizeLimit, disk)
                 : JavaExpression.of(Storage::claim, disk.orElse(Size.gibibytes(10)))
                         .callIfPresent(Claim::storageClass, storageClass);
-    }
-
-    private Map<String, String> settings(Field spec) {
-        SortedMap<String, String> settings = new TreeMap<>();
-        spec.entries("kafkaOptions").forEach((option, value) -> {
-            // As in logRetentionHours.
-            String key = option.replaceAll("([A-Z])", ".$1").toLowerCase(Locale.ROOT);
-            fields.setting(settings, value, key.equals("auto.create.topics") ? "auto.create.topics.enable" : key);
-        });
-        String imbalance = "leader.imbalance.per.broker.percentage";
-        fields.choices()
-                .take(spec.at("leaderImbalanceRatio"), "brokers.config[" + imbalance + "]", Double::valueOf)
-                .ifPresent(share -> settings.put(imbalance, Long.toString(Math.round(share * 100))));
-        fields.setting(settings, spec.at("leaderImbalanceInterval"), "leader.imbalance.check.interval.seconds");
-        return settings;
     }
 }

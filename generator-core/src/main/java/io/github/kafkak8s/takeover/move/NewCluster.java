@@ -8,9 +8,10 @@ import io.github.kafkak8s.model.listener.Certificates;
 import io.github.kafkak8s.model.listener.Listener;
 import io.github.kafkak8s.model.listener.Security;
 import io.github.kafkak8s.model.pod.Image;
-import io.github.kafkak8s.takeover.description.ImportProblems;
 import io.github.kafkak8s.takeover.description.OldListener;
 import io.github.kafkak8s.takeover.description.PasswordOptions;
+import io.github.kafkak8s.takeover.input.Field;
+import io.github.kafkak8s.takeover.input.ImportProblems;
 import io.github.kafkak8s.takeover.input.Outcome;
 import io.github.kafkak8s.takeover.java.JavaExpression;
 import java.util.ArrayList;
@@ -34,6 +35,15 @@ final class NewCluster {
         return JavaExpression.of(KafkaCluster::named, old + "-new").call(KafkaCluster::namespace, namespace);
     }
 
+    /** Asks for consent, because dynamic settings stay behind in the old cluster's metadata. */
+    static void lacksDynamicSettings(Field old, ImportProblems findings) {
+        findings.add(
+                "dynamic:" + old.name(),
+                Field.missing(old.toString()),
+                "collect.sh could not read the dynamic settings, so the new cluster may keep records for a shorter time."
+                        + " Run kafka-configs --describe --entity-type brokers, and add what it lists to the description.");
+    }
+
     /** Gives it controllers of its own, unless its brokers make a good quorum. */
     static JavaExpression<KafkaCluster> withQuorum(JavaExpression<KafkaCluster> cluster, int brokers) {
         return brokers == 1 || brokers == CONTROLLERS
@@ -44,13 +54,12 @@ final class NewCluster {
     /**
      * Gives it a listener for each old one. New clusters have logins only with TLS.
      *
-     * @param acls whether ACLs restrict the old cluster's clients
      * @param users adds the PLAIN users of an old listener
      */
     static JavaExpression<KafkaCluster> withListeners(
             JavaExpression<KafkaCluster> cluster,
             List<OldListener> listeners,
-            boolean acls,
+            AclOptions acls,
             ImportProblems findings,
             BiFunction<JavaExpression<Listener>, OldListener, JavaExpression<Listener>> users) {
         List<JavaExpression<Listener>> clients = new ArrayList<>();
@@ -81,10 +90,9 @@ final class NewCluster {
                                 KafkaCluster::security,
                                 "s",
                                 Security.none(),
-                                security -> security.with(
-                                                Security::certificates,
-                                                JavaExpression.of(Certificates::issuedBy, "kafka-ca"))
-                                        .call(Security::acls, acls));
+                                security -> acls.addTo(security.with(
+                                        Security::certificates,
+                                        JavaExpression.of(Certificates::issuedBy, "kafka-ca"))));
         return secured.withAll(KafkaCluster::listeners, clients, Listener[]::new);
     }
 

@@ -2,20 +2,26 @@ package io.github.kafkak8s.takeover.move;
 
 import io.github.kafkak8s.model.Brokers;
 import io.github.kafkak8s.model.KafkaCluster;
+import io.github.kafkak8s.model.KafkaVersion;
 import io.github.kafkak8s.model.provisioning.Topic;
+import io.github.kafkak8s.takeover.comparison.Acls;
+import io.github.kafkak8s.takeover.comparison.OldSettings;
+import io.github.kafkak8s.takeover.comparison.SettingKind;
 import io.github.kafkak8s.takeover.description.Choices;
 import io.github.kafkak8s.takeover.description.SettingOptions;
 import io.github.kafkak8s.takeover.input.Field;
+import io.github.kafkak8s.takeover.input.ImportProblems;
 import io.github.kafkak8s.takeover.input.Outcome;
 import io.github.kafkak8s.takeover.java.JavaExpression;
 import io.github.kafkak8s.takeover.running.Installations.Resource;
+import io.github.kafkak8s.takeover.running.SettingKeys;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** What the custom resources of all operators say in the same way. */
-record ResourceFields(Choices choices) {
+record ResourceFields(Choices choices, OldSettings old) {
     static JavaExpression<KafkaCluster> named(Resource resource) {
         resource.object().keep("apiVersion");
         resource.object().keep("metadata", "namespace");
@@ -23,9 +29,22 @@ record ResourceFields(Choices choices) {
         return NewCluster.named(resource.name(), resource.objects().namespace());
     }
 
-    void setting(Map<String, String> settings, Field field, String key) {
-        SettingOptions.setting(choices, field, "brokers", key, field.text())
-                .ifPresent(value -> settings.put(key, value));
+    /** The settings of all brokers. A custom resource contains only what its author chose, so stated defaults stay. */
+    SortedMap<String, String> settings(KafkaVersion version, ImportProblems findings) {
+        SortedMap<String, String> settings = new TreeMap<>();
+        old.values().forEach((key, value) -> {
+            Field field = old.fields().get(key);
+            SettingKind kind = SettingKind.of(key, true);
+            if (SettingKeys.namesForeignClass(value)) {
+                new SettingOptions(version, choices, findings).leaveClass(key, field, value);
+            } else if (kind != SettingKind.OF_OLD_CLUSTER
+                    && kind != SettingKind.OF_TIMESTAMPS
+                    && !key.equals(Acls.AUTHORIZER)) {
+                choices.setting(field, "brokers", key, value).ifPresent(valid -> settings.put(key, valid));
+            }
+        });
+        choices.addCarried("brokers", settings);
+        return settings;
     }
 
     JavaExpression<Brokers> brokers(Field count, String path) {
@@ -41,14 +60,14 @@ record ResourceFields(Choices choices) {
                 .callIfPresent(Topic::replicationFactor, number(replicas));
         SortedMap<String, String> config = new TreeMap<>();
         if (topic.value().replicationFactor().equals(Optional.of(2))) {
-            // What brokers have by default, and ours do not: with two copies, one may be away.
+            // The rules refuse a topic that cannot accept writes while one replica is down.
             config.put(SettingOptions.MIN_INSYNC, "1");
         }
         field.entries("config").forEach((key, value) -> {
             if (key.equals("message.format.version")) {
                 value.became(Outcome.OURS, "the new cluster writes the current format");
             } else if (key.startsWith("message.timestamp.")) {
-                value.became(Outcome.LEFT, SettingOptions.AFTER_THE_SWITCH);
+                value.became(Outcome.LEFT, SettingKind.OF_TIMESTAMPS.reason());
             } else {
                 config.put(key, value.keep().text());
             }

@@ -2,9 +2,9 @@ package io.github.kafkak8s.takeover.move;
 
 import io.github.kafkak8s.model.KafkaCluster;
 import io.github.kafkak8s.model.companion.MirrorMaker;
-import io.github.kafkak8s.takeover.description.ImportProblems;
 import io.github.kafkak8s.takeover.description.OldListener;
 import io.github.kafkak8s.takeover.input.Field;
+import io.github.kafkak8s.takeover.input.ImportProblems;
 import io.github.kafkak8s.takeover.input.Outcome;
 import io.github.kafkak8s.takeover.java.JavaExpression;
 import io.github.kafkak8s.takeover.running.Installations.Resource;
@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 
 /** The listeners of a {@code Kafka} of Strimzi: those of the new cluster, and the one that MirrorMaker reads from. */
-record StrimziListeners(Resource resource, ImportProblems findings) {
+record StrimziListeners(Resource resource, AclOptions acls, ImportProblems findings) {
     /** Until Strimzi 0.21, listeners were keys with fixed ports. */
     private static final Map<String, Integer> OLD_PORTS = Map.of("plain", 9092, "tls", 9093, "external", 9094);
 
@@ -43,12 +43,11 @@ record StrimziListeners(Resource resource, ImportProblems findings) {
                             Outcome.OURS,
                             "pods in the same namespace can connect. To allow other clients, use peers(…); see docs/listeners.md");
         }
-        boolean acls = kafka.at("authorization").isPresent();
         kafka.at("authorization")
                 .became(Outcome.LEFT, "describe your users and their ACLs as applications; see docs/topics.md");
         return NewCluster.withMirror(
                 NewCluster.withListeners(cluster, listeners, acls, findings, (listener, old) -> listener),
-                NewCluster.forMirror(listeners, acls).map(this::mirror),
+                NewCluster.forMirror(listeners, acls.areOn()).map(this::mirror),
                 findings);
     }
 

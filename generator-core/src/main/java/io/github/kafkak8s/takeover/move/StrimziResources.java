@@ -10,8 +10,10 @@ import io.github.kafkak8s.model.storage.Claim;
 import io.github.kafkak8s.model.storage.Storage;
 import io.github.kafkak8s.model.storage.Volume;
 import io.github.kafkak8s.model.unit.Size;
+import io.github.kafkak8s.takeover.collected.RunningPods;
 import io.github.kafkak8s.takeover.collected.RunningSettings;
-import io.github.kafkak8s.takeover.description.ImportProblems;
+import io.github.kafkak8s.takeover.comparison.EffectiveSettings;
+import io.github.kafkak8s.takeover.comparison.Harm;
 import io.github.kafkak8s.takeover.description.PlacementOptions;
 import io.github.kafkak8s.takeover.description.ResourceOptions;
 import io.github.kafkak8s.takeover.description.SettingOptions;
@@ -19,14 +21,13 @@ import io.github.kafkak8s.takeover.description.StorageOptions;
 import io.github.kafkak8s.takeover.description.Versions;
 import io.github.kafkak8s.takeover.input.Field;
 import io.github.kafkak8s.takeover.input.ImportException;
+import io.github.kafkak8s.takeover.input.ImportProblems;
 import io.github.kafkak8s.takeover.input.Outcome;
 import io.github.kafkak8s.takeover.java.JavaExpression;
 import io.github.kafkak8s.takeover.running.Installations;
 import io.github.kafkak8s.takeover.running.Installations.Resource;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** A {@code Kafka} of Strimzi, with its pools and topics. */
@@ -57,8 +58,7 @@ record StrimziResources(Resource resource, ResourceFields fields, ImportProblems
                                 : "")
                 .with(
                         KafkaCluster::brokers,
-                        SettingOptions.write(
-                                settings(kafka().at("config"), cluster.value().version()), first));
+                        SettingOptions.write(fields.settings(cluster.value().version(), findings), first));
         for (int i = 1; i < ofBrokers.size(); i++) {
             Field pool = ofBrokers.get(i);
             String own = pool.keep("metadata", "name").text();
@@ -70,7 +70,8 @@ record StrimziResources(Resource resource, ResourceFields fields, ImportProblems
                 .became(
                         Outcome.LEFT,
                         "to spread replicas across zones, add rack(Rack.ofZone(…)) before you apply the description; see docs/scheduling.md");
-        return new StrimziListeners(resource, findings)
+        checkDynamicSettings(cluster.value().version());
+        return new StrimziListeners(resource, new AclOptions(fields.old(), fields.choices()), findings)
                 .addTo(cluster)
                 .withAll(
                         KafkaCluster::topics,
@@ -126,6 +127,9 @@ record StrimziResources(Resource resource, ResourceFields fields, ImportProblems
                 .findFirst()
                 .orElseThrow()
                 .at("spec");
+        if (all % 2 == 0) {
+            pool.at("replicas").became(Outcome.OURS, "the new quorum has one more controller, to make the number odd");
+        }
         JavaExpression<KRaft.Dedicated> controllers = JavaExpression.of(KRaft::dedicated, all % 2 == 0 ? all + 1 : all);
         return pods(controllers, pool, "coordination")
                 .call(KRaft.Dedicated::firstNodeId, firstNodeId)
@@ -169,28 +173,20 @@ record StrimziResources(Resource resource, ResourceFields fields, ImportProblems
         return resource.objects().ofKind(kind).filter(resource::has);
     }
 
-    /** Those of all brokers: pools have them, too. */
-    private SortedMap<String, String> settings(Field config, KafkaVersion version) {
-        SettingOptions options = new SettingOptions(version, fields.choices(), findings);
-        SortedMap<String, String> settings = new TreeMap<>();
-        config.entries().forEach((key, value) -> {
-            if (SettingOptions.isForeign(value.text())) {
-                options.leaveClass(key, value, value.text());
-            } else if (!SettingOptions.isWithheld(key, value)) {
-                fields.setting(settings, value, key);
-                boolean isOverridden = key.matches("log\\.retention\\.(hours|minutes)")
-                        && config.at("log.retention.ms").isPresent();
-                fields.choices()
-                        .reason(value)
-                        .filter(reason -> !isOverridden)
-                        .ifPresent(reason -> options.leave(key, value, reason));
-            }
-        });
-        for (RunningSettings pod : RunningSettings.of(resource.running())) {
+    private void checkDynamicSettings(KafkaVersion version) {
+        List<RunningSettings> pods = RunningSettings.of(resource.running());
+        if (RunningPods.of(resource.objects(), "").areCollected()
+                && pods.stream().allMatch(pod -> pod.described().isEmpty())) {
+            NewCluster.lacksDynamicSettings(resource.object(), findings);
+        }
+        EffectiveSettings stated = fields.old().effective(version);
+        for (RunningSettings pod : pods) {
             RunningSettings dynamic = pod.forNewCluster();
             pod.described()
                     .ifPresent(answer -> answer.forNewCluster().forEach((key, value) -> {
-                        if (key.startsWith("log.") && !value.equals(config.text(key))) {
+                        if ((key.startsWith("log.") || Harm.of(key).isPresent())
+                                && !value.equals(stated.get(key))
+                                && !findings.has("setting:" + key)) {
                             findings.add(
                                     "setting:" + key,
                                     dynamic.field(key),
@@ -198,7 +194,6 @@ record StrimziResources(Resource resource, ResourceFields fields, ImportProblems
                         }
                     }));
         }
-        return settings;
     }
 
     private JavaExpression<? extends Storage> storage(Field storage, String path) {

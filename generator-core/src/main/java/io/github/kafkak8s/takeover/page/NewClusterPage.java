@@ -6,6 +6,7 @@ import io.github.kafkak8s.model.KafkaCluster;
 import io.github.kafkak8s.model.companion.MirrorMaker;
 import io.github.kafkak8s.model.listener.Listener;
 import io.github.kafkak8s.model.listener.SecurityProtocol;
+import io.github.kafkak8s.takeover.description.Described;
 import io.github.kafkak8s.takeover.input.Shell;
 import io.github.kafkak8s.takeover.running.Installations.Found;
 import io.github.kafkak8s.takeover.running.Installations.Resource;
@@ -25,7 +26,8 @@ public final class NewClusterPage {
      *
      * @param rendered the folder with the manifests and the chart of the description
      */
-    public static String of(KafkaCluster cluster, Found old, String rendered, LoginSteps logins, TopicSteps topics) {
+    public static String of(Described described, Found old, String rendered, LoginSteps logins, TopicSteps topics) {
+        KafkaCluster cluster = described.cluster().value();
         Layout layout = Layout.of(cluster);
         MirrorMaker mirror = (MirrorMaker) cluster.companions().get(0);
         String namespace = Shell.word(cluster.namespace().name());
@@ -37,6 +39,8 @@ public final class NewClusterPage {
         TextFile page = TextFile.of(NewClusterPage.class, "new-cluster.md")
                 .with("CLUSTER", cluster.name())
                 .with("OLD_CLUSTER", old.name())
+                .when("CAVEATS", !described.caveats().isEmpty())
+                .with("CAVEATS", SettingsSection.bullets(described.caveats().stream()))
                 .with("LISTENERS", addresses)
                 .when("RECORDS_LOST_WITH_POD", losesRecordsWithPod(old))
                 .with("REPLICAS", layout.brokerCount() == 1 ? "one replica" : "up to three replicas")

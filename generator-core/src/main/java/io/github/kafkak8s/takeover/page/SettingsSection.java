@@ -1,25 +1,14 @@
 package io.github.kafkak8s.takeover.page;
 
-import io.github.kafkak8s.check.settings.BrokerKey;
-import io.github.kafkak8s.check.settings.BrokerKeys;
-import io.github.kafkak8s.config.ServerProperties;
-import io.github.kafkak8s.layout.Layout;
-import io.github.kafkak8s.layout.PodSet;
-import io.github.kafkak8s.model.KafkaCluster;
 import io.github.kafkak8s.takeover.collected.DescribedConfigs;
 import io.github.kafkak8s.takeover.collected.RunningPod;
-import io.github.kafkak8s.takeover.collected.RunningSettings;
+import io.github.kafkak8s.takeover.comparison.Changes;
 import io.github.kafkak8s.takeover.input.Outcome;
-import io.github.kafkak8s.takeover.input.PropertiesFile;
 import io.github.kafkak8s.takeover.running.IdleSetting;
+import io.github.kafkak8s.takeover.running.Installations;
 import io.github.kafkak8s.takeover.running.KafkaSet;
-import io.github.kafkak8s.takeover.running.SettingKeys;
 import io.github.kafkak8s.text.TextFile;
 import java.util.List;
-import java.util.Map;
-import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -27,21 +16,17 @@ import java.util.stream.Stream;
 public final class SettingsSection {
     private SettingsSection() {}
 
-    public static String ofTakeover(List<KafkaSet> sets, KafkaCluster cluster) {
-        String changes = sets.stream()
-                .filter(KafkaSet::isCollected)
-                .flatMap(set -> Layout.of(cluster).podSets().stream()
-                        .filter(podSet -> podSet.name().equals(set.name()))
-                        .flatMap(podSet -> changes(set.runningSettings().get(0), podSet)))
-                .collect(Collectors.joining());
+    public static String ofTakeover(List<KafkaSet> sets, Changes changes) {
         return text(sets, true, changes);
     }
 
-    public static String ofMove(List<KafkaSet> sets) {
-        return text(sets, false, "");
+    public static String ofMove(Installations.Found old, Changes changes) {
+        return text(old instanceof Installations.Workloads running ? running.sets() : List.of(), false, changes);
     }
 
-    private static String text(List<KafkaSet> sets, boolean isTakeover, String changes) {
+    /** @param sets none for a custom resource */
+    private static String text(List<KafkaSet> sets, boolean isTakeover, Changes compared) {
+        String changes = compared.settings().stream().map(SettingsSection::row).collect(Collectors.joining());
         List<IdleSetting> idle = sets.stream()
                 .flatMap(set -> IdleSetting.of(set).stream())
                 .distinct()
@@ -55,7 +40,8 @@ public final class SettingsSection {
                 .distinct());
         return "\n"
                 + TextFile.of(SettingsSection.class, "settings.md")
-                        .when("COLLECTED", sets.get(0).isCollected())
+                        .when("RESOURCE", sets.isEmpty())
+                        .when("COLLECTED", sets.stream().anyMatch(KafkaSet::isCollected))
                         .when("UNREAD", !unread.isEmpty())
                         .with("UNREAD", unread)
                         .when("IDLE", !idle.isEmpty())
@@ -74,32 +60,13 @@ public final class SettingsSection {
                 described.ofThisBroker().entrySet().stream().map(setting -> pod.name() + ": " + setting));
     }
 
-    private static String bullets(Stream<String> lines) {
+    static String bullets(Stream<String> lines) {
         return lines.map(line -> "- " + OutcomeTable.plain(line) + "\n").collect(Collectors.joining());
     }
 
-    /** One row for each key whose value differs between the old and the new pod. */
-    private static Stream<String> changes(RunningSettings old, PodSet podSet) {
-        SortedMap<String, String> before = new TreeMap<>(old.values());
-        before.keySet().removeIf(key -> !SettingKeys.isKnown(key) && !SettingKeys.isForeign(key));
-        Map<String, String> after = PropertiesFile.values(ServerProperties.of(podSet));
-        List<String> perPod = ServerProperties.perPodKeys(podSet);
-        TreeSet<String> keys = new TreeSet<>(before.keySet());
-        keys.addAll(after.keySet());
-        keys.addAll(perPod);
-        keys.removeAll(List.of("node.id", "broker.id"));
-        BrokerKeys known = BrokerKeys.of(podSet.cluster().version());
-        return keys.stream()
-                .filter(key -> {
-                    String standard = known.find(key).map(BrokerKey::standard).orElse("");
-                    return perPod.contains(key)
-                            || !before.getOrDefault(key, standard).equals(after.getOrDefault(key, standard));
-                })
-                .map(key -> "| " + old.pod().name() + " | " + OutcomeTable.code(key) + " | " + cell(before, key) + " | "
-                        + (perPod.contains(key) ? "computed when the pod starts" : cell(after, key)) + " |\n");
-    }
-
-    private static String cell(Map<String, String> settings, String key) {
-        return settings.getOrDefault(key, "").isEmpty() ? "not set" : OutcomeTable.code(settings.get(key));
+    private static String row(Changes.Setting setting) {
+        return Stream.of(setting.key(), setting.before(), setting.after())
+                .map(OutcomeTable::code)
+                .collect(Collectors.joining(" | ", "| " + setting.servers() + " | ", " |\n"));
     }
 }

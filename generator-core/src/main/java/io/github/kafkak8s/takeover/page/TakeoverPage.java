@@ -1,22 +1,24 @@
 package io.github.kafkak8s.takeover.page;
 
-import io.github.kafkak8s.config.ServerProperties;
+import io.github.kafkak8s.layout.Endpoint;
 import io.github.kafkak8s.layout.Layout;
-import io.github.kafkak8s.layout.PodSet;
 import io.github.kafkak8s.layout.PruneAnnotations;
 import io.github.kafkak8s.layout.Racks;
 import io.github.kafkak8s.layout.RenderedKeys;
 import io.github.kafkak8s.model.KRaft;
 import io.github.kafkak8s.model.KafkaCluster;
 import io.github.kafkak8s.model.pod.Resources;
+import io.github.kafkak8s.takeover.comparison.Changes;
+import io.github.kafkak8s.takeover.description.Described;
 import io.github.kafkak8s.takeover.input.Field;
 import io.github.kafkak8s.takeover.input.Shell;
 import io.github.kafkak8s.takeover.running.KafkaSet;
 import io.github.kafkak8s.text.TextFile;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Renders the page with the steps that replace the old pods with new pods on the same claims, and the steps of a rollback. */
 public final class TakeoverPage {
@@ -31,43 +33,29 @@ public final class TakeoverPage {
         this.cluster = installation.cluster();
     }
 
-    /**
-     * The page, up to its tables.
-     *
-     * @param caveats the gaps and risks of the description, each with its place in the input
-     */
-    public static String of(Installation installation, List<String> caveats, LoginSteps logins, TopicSteps topics) {
+    /** The page, up to its tables. */
+    public static String of(Installation installation, Described described, LoginSteps logins, TopicSteps topics) {
         TakeoverPage takeover = new TakeoverPage(installation);
-        takeover.differences();
+        takeover.differences(described.changes());
         takeover.commands();
         takeover.cleanUp();
         return takeover.page
-                .when("CAVEATS", !caveats.isEmpty())
-                .with(
-                        "CAVEATS",
-                        caveats.stream()
-                                .map(caveat -> "- " + OutcomeTable.plain(caveat) + "\n")
-                                .collect(Collectors.joining()))
+                .when("CAVEATS", !described.caveats().isEmpty())
+                .with("CAVEATS", SettingsSection.bullets(described.caveats().stream()))
+                .with("POD_CHANGES", SettingsSection.bullets(described.changes().ofPods().stream()))
                 .with("LOGIN_STEPS", logins.text())
                 .with("TOPIC_STEPS", topics.text())
                 .text();
     }
 
     /** The differences that users can notice after the takeover. */
-    private void differences() {
+    private void differences(Changes changes) {
         Layout layout = Layout.of(cluster);
         Resources resources = layout.brokers().group().pods().resources();
-        String key = "default.replication.factor";
-        String factor = ServerProperties.replication(cluster).get(key);
-        String overwritten = layout.podSets().stream()
-                .map(PodSet::configMap)
-                .flatMap(name -> installation.objects().find("ConfigMap", name).stream())
-                // An earlier attempt left it.
-                .filter(configMap -> !configMap
-                        .text("metadata", "labels", "app.kubernetes.io/managed-by")
-                        .equals("kafka-k8s"))
-                .map(this::overwritten)
-                .collect(Collectors.joining());
+        Optional<String> factor = changes.settings().stream()
+                .filter(setting -> setting.key().equals("default.replication.factor"))
+                .map(Changes.Setting::after)
+                .findFirst();
         page.with("CLUSTER", cluster.name())
                 .with("VERSION", cluster.version())
                 .with("NEW_IMAGE", layout.brokers().image().reference())
@@ -79,20 +67,18 @@ public final class TakeoverPage {
                 .with("MEMORY", resources.memory())
                 .when("READS_NODES", Racks.readNodes(cluster))
                 .when("ONE_BROKER", layout.brokerCount() <= 1)
-                .when(
-                        "NEW_REPLICATION_FACTOR",
-                        !installation.brokers().get(0).setting(key).orElse("1").equals(factor))
-                .with("REPLICATION_FACTOR", factor)
-                .with("OVERWRITTEN_CONFIG_MAPS", overwritten);
+                .when("NEW_REPLICATION_FACTOR", factor.isPresent())
+                .with("REPLICATION_FACTOR", factor.orElse(""));
     }
 
-    private String overwritten(Field configMap) {
-        return "- **The new ConfigMap `" + configMap.name() + "` overwrites yours**"
-                + (sets.stream().anyMatch(set -> set.uses(configMap))
-                        ? ", and a rollback restores yours. An old pod whose container restarts during the takeover"
-                                + " stays down until it is replaced. To avoid this, rename your ConfigMap first.\n"
-                        : ". Kafka does not use your ConfigMap, so a rollback may not restore it."
-                                + " Before you continue, rename your ConfigMap, also in the pods that use it.\n");
+    /** The entries of {@code listeners} through which the pods connect to each other, quoted for a shell. */
+    private String internalListeners() {
+        Layout layout = Layout.of(cluster);
+        return Shell.words(Stream.concat(
+                        layout.replication().stream(),
+                        layout.isWithKRaft() ? layout.control().stream() : Stream.empty())
+                .map(Endpoint::bound)
+                .toList());
     }
 
     private void commands() {
@@ -101,6 +87,7 @@ public final class TakeoverPage {
                 .with("STATEFUL_SETS", words(set -> List.of(set.name())))
                 .with("PODS", words(KafkaSet::pods))
                 .with("CLAIMS", words(Installation::claims))
+                .with("INTERNAL_LISTENERS", internalListeners())
                 .with("NEVER_PRUNE", PruneAnnotations.NEVER)
                 .with("RENDERED_FOLDER", installation.rendered())
                 .with("RENDERED", Shell.word(installation.rendered()))

@@ -31,8 +31,13 @@ public record ImageVersion(int major, int minor, int patch) {
                 .flatMap(jar ->
                         find(JAR, jar).map(one -> jar.matches(".*-(ccs|ce)[.]jar") ? one.ofPlatform() : one).stream())
                 .findFirst()
-                .or(() -> set.facts().statedVersion().flatMap(stated -> find(VERSION, stated)))
+                .or(() -> set.facts().statedVersion().flatMap(ImageVersion::parse))
                 .or(() -> ofTag(set));
+    }
+
+    /** A version with three numbers, such as {@code 3.5.1}. */
+    public static Optional<ImageVersion> parse(String text) {
+        return find(VERSION, text);
     }
 
     private static Optional<ImageVersion> ofTag(KafkaSet set) {
@@ -61,6 +66,10 @@ public record ImageVersion(int major, int minor, int patch) {
 
     /** Confluent Platform 5.x is Kafka 2.x, 6.x is 2.6 and later, and from 7.x on it is four less. */
     private ImageVersion ofPlatform() {
+        if (major <= 3) {
+            // Platform 3.3 is Kafka 0.11. All earlier releases are too old, and count as 0.10.
+            return new ImageVersion(0, isBefore(3, 3) ? 10 : 11, 0);
+        }
         return major == 6 ? new ImageVersion(2, minor + 6, 0) : new ImageVersion(major - (major > 6 ? 4 : 3), minor, 0);
     }
 

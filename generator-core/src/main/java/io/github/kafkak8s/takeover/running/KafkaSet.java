@@ -15,7 +15,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.BiPredicate;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -52,13 +51,6 @@ public record KafkaSet(
         KafkaSet set = new KafkaSet(objects, object, container, facts, all, new TreeMap<>());
         set.settings.putAll(KafkaSettings.of(set));
         return set;
-    }
-
-    /** The same without some settings. */
-    public KafkaSet without(BiPredicate<String, Field> isLeftOut) {
-        SortedMap<String, Field> kept = new TreeMap<>(settings);
-        kept.entrySet().removeIf(setting -> isLeftOut.test(setting.getKey(), setting.getValue()));
-        return new KafkaSet(objects, object, container, facts, runningSettings, kept);
     }
 
     /** Those of its pods that told anything about themselves, the pod with the lowest number first. */
@@ -256,6 +248,24 @@ public record KafkaSet(
 
     public Distribution distribution() {
         return Distribution.of(container);
+    }
+
+    /** A field of the security context of Kafka's container, which overrides the security context of the pod. */
+    public Field securityContext(String key) {
+        Field own = container.at("securityContext", key);
+        return own.isPresent() ? own : pod().at("securityContext", key);
+    }
+
+    /** The user ID that the image declares, if the ID is known and is not root. */
+    public Optional<Long> imageUser() {
+        return switch (distribution()) {
+            case BITNAMI -> Optional.of(1001L);
+            case APACHE -> Optional.of(1000L);
+            // Before Confluent Platform 6.0, the image ran as root.
+            case CONFLUENT ->
+                version().filter(version -> !version.isBefore(2, 6)).map(version -> 1000L);
+            case SOLSSON, STRIMZI, WURSTMEISTER, OTHER -> Optional.empty();
+        };
     }
 
     public KafkaListeners listeners() {

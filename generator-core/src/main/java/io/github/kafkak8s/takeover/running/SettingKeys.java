@@ -4,6 +4,7 @@ import io.github.kafkak8s.check.settings.BrokerKeys;
 import io.github.kafkak8s.model.KafkaVersion;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Tells Kafka's own settings from those of other brokers, and from variables that only look like settings. */
 public final class SettingKeys {
@@ -18,7 +19,15 @@ public final class SettingKeys {
     private static final Pattern OF_CONFLUENT_TOOLS = Pattern.compile(
             "confluent[.]((support|metrics|license|balancer|telemetry|reporters).*|.*replication[.]factor)");
 
+    private static final Pattern FOREIGN_CLASS =
+            Pattern.compile("(?!org\\.apache\\.kafka\\.|kafka\\.)([a-z][a-z0-9_]*\\.)++[A-Z][A-Za-z0-9_$]*");
+
     private SettingKeys() {}
+
+    /** Whether a value names a class that Apache's image lacks. Kafka does not start without such a class. */
+    public static boolean namesForeignClass(String value) {
+        return Stream.of(value.split(",", -1)).map(String::strip).anyMatch(FOREIGN_CLASS.asMatchPredicate());
+    }
 
     /** Whether any version of Apache Kafka reads this key. */
     public static boolean isKnown(String key) {

@@ -1,18 +1,17 @@
-package io.github.kafkak8s.takeover.description;
+package io.github.kafkak8s.takeover.input;
 
-import io.github.kafkak8s.takeover.input.Field;
-import io.github.kafkak8s.takeover.input.ImportException;
-import io.github.kafkak8s.takeover.input.Outcome;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** The problems of an import. A problem that would leave data or clients behind stops the import until the user accepts it by name. */
 public final class ImportProblems {
-    private final Map<String, String> byName = new LinkedHashMap<>();
+    private final Map<String, Set<String>> byName = new LinkedHashMap<>();
+    private final List<Field> fields = new ArrayList<>();
     private final List<String> errors = new ArrayList<>();
     private final List<String> risks = new ArrayList<>();
 
@@ -22,18 +21,33 @@ public final class ImportProblems {
      * @param name the name by which the user accepts the problem
      */
     public void add(String name, Field field, String message) {
-        byName.put(name, field + ": " + message);
-        field.became(Outcome.LEFT, message);
+        byName.computeIfAbsent(name, same -> new TreeSet<>()).add(field + ": " + message);
+        fields.add(field.became(Outcome.LEFT, message));
+    }
+
+    /** Whether a problem has this name. */
+    public boolean has(String name) {
+        return byName.containsKey(name);
+    }
+
+    /** Whether a problem explains what becomes of a field. */
+    public boolean isAbout(Field field) {
+        return fields.contains(field);
+    }
+
+    public boolean hasErrors() {
+        return !errors.isEmpty();
     }
 
     /** Adds a risk: something that works after the takeover, but may cut off clients later. The user does not need to accept a risk. */
-    void risk(Field field, String message) {
+    public void risk(Field field, String message) {
         risks.add(field + ": " + message);
     }
 
     /** The accepted problems and the risks, which the user must handle by hand. */
-    List<String> caveats() {
-        return Stream.concat(byName.values().stream(), risks.stream()).toList();
+    public List<String> caveats() {
+        return Stream.concat(byName.values().stream().flatMap(Set::stream), risks.stream())
+                .toList();
     }
 
     /** Adds a problem that the user cannot accept, because no description can express the installation. */
@@ -41,13 +55,13 @@ public final class ImportProblems {
         errors.add(message);
     }
 
-    /** @throws ImportException if there is an error, or a problem that is not accepted */
-    void refuseAllBut(Set<String> accepted) {
+    /** Stops the import if there is an error, or a problem that is not accepted. */
+    public void refuseAllBut(Set<String> accepted) {
         List<String> messages = new ArrayList<>(errors);
         List<String> open = byName.keySet().stream()
                 .filter(name -> !accepted.contains(name))
                 .toList();
-        open.forEach(name -> messages.add(byName.get(name)));
+        open.forEach(name -> messages.addAll(byName.get(name)));
         if (!open.isEmpty()) {
             messages.add(
                     "To accept the consequences and import anyway, add -Dkafka-k8s.accept=" + String.join(",", open));

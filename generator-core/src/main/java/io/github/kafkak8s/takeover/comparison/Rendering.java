@@ -1,0 +1,98 @@
+package io.github.kafkak8s.takeover.comparison;
+
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.PodSecurityContext;
+import io.fabric8.kubernetes.api.model.PodSpec;
+import io.fabric8.kubernetes.api.model.VolumeMount;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyIngressRule;
+import io.github.kafkak8s.layout.Layout;
+import io.github.kafkak8s.layout.PodSet;
+import io.github.kafkak8s.model.KafkaCluster;
+import io.github.kafkak8s.resources.ClusterResources;
+import io.github.kafkak8s.takeover.input.PropertiesFile;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The objects that {@code generate} writes for a valid description. All answers are read from these objects. */
+public record Rendering(Layout layout, List<HasMetadata> objects) {
+    public static Rendering of(KafkaCluster cluster) {
+        return new Rendering(Layout.of(cluster), ClusterResources.of(cluster).objects());
+    }
+
+    /** The new pods that replace the pods of an old StatefulSet. */
+    public Optional<PodSet> successor(String statefulSet) {
+        return layout.podSets().stream()
+                .filter(podSet -> podSet.name().equals(statefulSet))
+                .findFirst();
+    }
+
+    Map<String, String> settings(PodSet podSet) {
+        return PropertiesFile.values(
+                object(ConfigMap.class, podSet.configMap()).getData().get("server.properties"));
+    }
+
+    PodSecurityContext securityContext(PodSet podSet) {
+        return pod(podSet).getSecurityContext();
+    }
+
+    /** Each log directory as {@code CLAIM/FOLDER}, with the name of a claim template or of an existing claim. */
+    public List<String> logFolders(PodSet podSet) {
+        PodSpec pod = pod(podSet);
+        return Stream.of(settings(podSet).get("log.dirs").split(",", -1))
+                .flatMap(dir -> pod.getContainers().get(0).getVolumeMounts().stream()
+                        .filter(mount -> (dir + "/").startsWith(mount.getMountPath() + "/"))
+                        .max(Comparator.comparing(mount -> mount.getMountPath().length()))
+                        .map(mount -> claim(pod, mount) + "/"
+                                + dir.substring(mount.getMountPath().length()).replaceFirst("^/", ""))
+                        .stream())
+                .toList();
+    }
+
+    private static String claim(PodSpec pod, VolumeMount mount) {
+        return pod.getVolumes().stream()
+                .filter(volume -> volume.getName().equals(mount.getName()) && volume.getPersistentVolumeClaim() != null)
+                .map(volume -> volume.getPersistentVolumeClaim().getClaimName())
+                .findFirst()
+                .orElse(mount.getName());
+    }
+
+    /** Who can connect to a port after a takeover, whose NetworkPolicies list their ports by number. */
+    Reach reach(PodSet podSet, int port) {
+        List<NetworkPolicyIngressRule> rules =
+                object(NetworkPolicy.class, podSet.name()).getSpec().getIngress().stream()
+                        .filter(rule -> rule.getPorts().stream()
+                                .anyMatch(one -> Objects.equals(one.getPort().getIntVal(), port)))
+                        .toList();
+        if (rules.isEmpty()) {
+            return Reach.NOBODY;
+        }
+        return rules.stream().anyMatch(rule -> rule.getFrom().isEmpty()) ? Reach.ANYONE : Reach.OWN_PODS;
+    }
+
+    private PodSpec pod(PodSet podSet) {
+        return object(StatefulSet.class, podSet.name()).getSpec().getTemplate().getSpec();
+    }
+
+    private <T extends HasMetadata> T object(Class<T> kind, String name) {
+        return objects.stream()
+                .filter(object -> kind.isInstance(object)
+                        && object.getMetadata().getName().equals(name))
+                .map(kind::cast)
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** The peers that a NetworkPolicy admits to a port. */
+    enum Reach {
+        ANYONE,
+        OWN_PODS,
+        NOBODY
+    }
+}
