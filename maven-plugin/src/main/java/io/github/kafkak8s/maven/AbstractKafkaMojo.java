@@ -103,7 +103,7 @@ abstract class AbstractKafkaMojo extends AbstractMojo {
             execute(named);
         } catch (GoalException | InvalidClusterException e) {
             // A decoration may fail only with some values of the chart.
-            throw new MojoFailureException(manual.linked(e.getMessage()), e);
+            throw LinkedFailure.of(e, manual);
         } catch (DefinitionException | OutputException e) {
             throw new MojoExecutionException(e.getMessage(), e);
         }

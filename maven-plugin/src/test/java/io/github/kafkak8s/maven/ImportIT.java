@@ -94,6 +94,20 @@ class ImportIT {
     }
 
     @Test
+    void aRefusalThatLinksAPageIsPrintedOnce() throws IOException {
+        Files.copy(
+                MavenRun.root().resolve("generator-core/src/test/resources/takeover/compared/unknown-version.yaml"),
+                folder.resolve("running.yaml"));
+        String pod = "pod=events-%1$d\ncluster.id=Zk3v9QwXRb2mT7aLc0HnYg\nnode.id=%1$d\n";
+        Files.writeString(folder.resolve("meta.txt"), pod.formatted(0) + pod.formatted(1) + pod.formatted(2));
+        String goal = "io.github.kafkak8s:kafka-k8s-maven-plugin:" + System.getProperty("projectVersion") + ":import";
+
+        assertThat(MavenRun.of(folder, goal, FROM, "-Dkafka-k8s.meta=meta.txt").output())
+                .containsOnlyOnce("import does not know which version")
+                .contains("kafka-k8s-docs/takeover.md");
+    }
+
+    @Test
     void aFileBeyondTheLimitIsRefusedUnread() throws IOException {
         try (RandomAccessFile sparse =
                 new RandomAccessFile(folder.resolve("running.yaml").toFile(), "rw")) {

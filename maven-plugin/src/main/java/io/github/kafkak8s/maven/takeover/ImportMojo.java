@@ -3,6 +3,7 @@ package io.github.kafkak8s.maven.takeover;
 import io.github.kafkak8s.goals.Command;
 import io.github.kafkak8s.goals.Manual;
 import io.github.kafkak8s.goals.Parameters;
+import io.github.kafkak8s.maven.LinkedFailure;
 import io.github.kafkak8s.maven.starter.Starter;
 import io.github.kafkak8s.output.OutputException;
 import io.github.kafkak8s.output.TextFiles;
@@ -154,7 +155,7 @@ public class ImportMojo extends AbstractMojo {
                     + ". Once the new pods run, add .topics(" + result.className()
                     + ".all()) to the description, in place of any other topics(…)."));
         } catch (ImportException e) {
-            throw new MojoFailureException(manual.linked(e.getMessage()), e);
+            throw LinkedFailure.of(e, manual);
         } catch (OutputException e) {
             throw new MojoExecutionException(e.getMessage(), e);
         }
