@@ -246,7 +246,7 @@ class ComparisonTest {
                 Files.createDirectories(folder.resolve("deploy/events/manifests"))
                         .resolve("all.yaml"),
                 Generator.manifests(edited).values());
-        Matcher check = Pattern.compile("(?s)for listener in .*?\ndone").matcher(result.page());
+        Matcher check = Pattern.compile(".* read -r listener.*\n.*\ndone").matcher(result.page());
         assertThat(check.find()).isTrue();
 
         Process shell = new ProcessBuilder("sh", "-c", check.group())
