@@ -34,9 +34,9 @@ final class SourceTopics {
         });
     }
 
-    /** Whether MirrorMaker has stored offsets, but the old cluster has none of the topics that it had. */
-    boolean areAllGone() {
-        return !copied.isEmpty()
+    /** Whether stored offsets would apply to a cluster that has none of the recorded topics. ACLs that only hide topics do not count. */
+    boolean areOfAnotherCluster() {
+        return !Collections.disjoint(copied, current.keySet())
                 && !recorded.isEmpty()
                 && Collections.disjoint(recorded.entrySet(), current.entrySet());
     }

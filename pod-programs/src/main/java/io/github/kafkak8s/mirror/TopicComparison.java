@@ -59,7 +59,7 @@ final class TopicComparison {
     /** MirrorMaker would continue at its stored offsets in any cluster, and skip the records before them. */
     private void requireSameSource() {
         String own = marker();
-        if (ids.areAllGone()
+        if (ids.areOfAnotherCluster()
                 || copies.keySet().stream().anyMatch(name -> name.startsWith(MARKER) && !name.equals(own))) {
             throw new ComparisonException(
                     "MirrorMaker has copied from another cluster before, so it would skip records of this cluster."
