@@ -164,7 +164,7 @@ final class Acls {
 
     private void create(Set<AclBinding> acls) {
         Set<AclBinding> refused = new HashSet<>();
-        for (List<AclBinding> chunk : Answers.chunks(report.verifies() ? Set.of() : acls, acl -> 1)) {
+        for (List<AclBinding> chunk : Answers.chunks(report.isReadOnly() ? Set.of() : acls, acl -> 1)) {
             for (var answer : admin.createAcls(chunk).values().entrySet()) {
                 if (!report.succeeded(subject(answer.getKey()), answer.getValue())) {
                     refused.add(answer.getKey());
@@ -177,7 +177,7 @@ final class Acls {
 
     private boolean delete(Set<AclBinding> acls) {
         Set<AclBinding> refused = new HashSet<>();
-        for (List<AclBinding> chunk : Answers.chunks(report.verifies() ? Set.of() : acls, acl -> 1)) {
+        for (List<AclBinding> chunk : Answers.chunks(report.isReadOnly() ? Set.of() : acls, acl -> 1)) {
             List<AclBindingFilter> filters = new ArrayList<>();
             for (AclBinding acl : chunk) {
                 filters.add(acl.toFilter());

@@ -147,7 +147,7 @@ final class Applications {
                                 : "only for SCRAM-SHA-256. Either the listener lacks scramSha256(), or Secret "
                                         + secret.title() + " has another password");
             }
-            if (changes.isEmpty() || report.verifies() || own.patch(secret, changes)) {
+            if (changes.isEmpty() || report.isReadOnly() || own.patch(secret, changes)) {
                 if (!changes.isEmpty()) {
                     report.change("Secret " + secret.title() + ": " + String.join(", ", changes.keySet()) + " written");
                 }

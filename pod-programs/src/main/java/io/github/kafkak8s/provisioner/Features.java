@@ -50,7 +50,7 @@ final class Features {
                 // The active controller knows the levels that each node supports, and names the first node that is
                 // too old.
                 String reason = Answers.sentence(e);
-                if (report.verifies()) {
+                if (!report.waits()) {
                     throw e;
                 }
                 if (System.nanoTime() > end) {
@@ -83,7 +83,7 @@ final class Features {
                 lines.add("feature " + parts[0] + ": level " + now + " -> " + wanted);
             }
         }
-        if (!updates.isEmpty() && !report.verifies()) {
+        if (!updates.isEmpty() && !report.isReadOnly()) {
             get(admin.updateFeatures(updates, new UpdateFeaturesOptions()).all());
         }
         lines.forEach(report::change);

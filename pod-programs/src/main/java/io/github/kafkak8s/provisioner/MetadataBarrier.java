@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.Node;
@@ -24,7 +25,7 @@ import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.apache.kafka.common.quota.ClientQuotaEntity;
 
 /**
- * Waits until each running broker has applied all changes that Kafka has confirmed so far. Brokers answer from their own copy of the
+ * Waits until each registered broker has applied all changes that Kafka has confirmed so far. Brokers answer from their own copy of the
  * metadata, which lags for minutes while they create many replicas. A broker that is down catches up before it serves clients again.
  */
 public final class MetadataBarrier {
@@ -36,11 +37,14 @@ public final class MetadataBarrier {
     private static final int POLLS = 50;
 
     private final Map<String, Object> settings;
+    private final List<String> topics;
     private final Report report;
     private final Duration timeout;
 
-    MetadataBarrier(Map<String, Object> settings, Report report, Duration timeout) {
+    /** @param topics on which brokers with ZooKeeper must agree. Other topics may come and go all the time. */
+    MetadataBarrier(Map<String, Object> settings, List<String> topics, Report report, Duration timeout) {
         this.settings = settings;
+        this.topics = topics;
         this.report = report;
         this.timeout = timeout;
     }
@@ -104,20 +108,26 @@ public final class MetadataBarrier {
      * With ZooKeeper, the broker that has confirmed a change has applied it, so brokers that agree are current. They read settings,
      * passwords and quotas directly from ZooKeeper.
      */
-    private boolean agree(Set<Node> brokers) {
-        Set<Set<Object>> views = new HashSet<>();
+    private Optional<String> disagreement(Set<Node> brokers) {
+        Map<Set<Object>, Integer> views = new HashMap<>();
         for (Node broker : brokers) {
             Set<Object> view = new HashSet<>();
             try (Admin admin = connect(List.of(broker))) {
                 pin(admin, broker);
                 view.addAll(acls(admin));
-                new ClusterMetadata(admin, Duration.ZERO)
-                        .forEachTopic(topic -> view.add(
-                                Map.entry(topic.name(), topic.partitions().size())));
+                Set<String> existing = new ClusterMetadata(admin, Duration.ZERO).topics();
+                get(admin.describeTopics(topics.stream()
+                                        .filter(existing::contains)
+                                        .toList())
+                                .allTopicNames())
+                        .forEach((name, topic) ->
+                                view.add(Map.entry(name, topic.partitions().size())));
             }
-            views.add(view);
+            views.put(view, broker.id());
         }
-        return views.size() == 1;
+        return views.size() == 1
+                ? Optional.empty()
+                : Optional.of("the brokers " + new TreeSet<>(views.values()) + " list different topics or ACLs");
     }
 
     private static Collection<AclBinding> acls(Admin admin) {
@@ -165,9 +175,7 @@ public final class MetadataBarrier {
                 if (!current.containsAll(listedBy(current))) {
                     return Optional.of("another broker has started");
                 }
-                return !usesZooKeeper || agree(current)
-                        ? Optional.empty()
-                        : Optional.of("the brokers list different topics or ACLs");
+                return usesZooKeeper ? disagreement(current) : Optional.empty();
             } catch (KafkaException failed) {
                 if (failed instanceof AuthenticationException || failed instanceof AuthorizationException) {
                     throw failed;

@@ -188,7 +188,7 @@ final class Passwords {
     /** Returns the users whose change has failed. KRaft accepts only one change for each user in a request. */
     private Set<String> alter(List<UserScramCredentialAlteration> changes) {
         Set<String> failed = new TreeSet<>();
-        if (!report.verifies()) {
+        if (!report.isReadOnly()) {
             for (List<UserScramCredentialAlteration> chunk : Answers.chunks(changes, change -> 1)) {
                 admin.alterUserScramCredentials(chunk).values().forEach((user, answer) -> {
                     if (!report.succeeded("user " + user, answer)) {

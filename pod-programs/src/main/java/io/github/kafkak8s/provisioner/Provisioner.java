@@ -17,7 +17,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.AuthenticationException;
@@ -28,13 +30,17 @@ public final class Provisioner {
     private static final String FOLDER = "/etc/kafka-provisioning/";
 
     private final Map<String, String> environment;
+    private final URI api;
+    private final Path account;
     private final Report report;
 
     /** The topics whose minimum of in-sync replicas this run leaves to the Job that moves replicas. */
     private final Set<String> growing = new HashSet<>();
 
-    private Provisioner(Map<String, String> environment, Report report) {
+    private Provisioner(Map<String, String> environment, URI api, Path account, Report report) {
         this.environment = environment;
+        this.api = api;
+        this.account = account;
         this.report = report;
     }
 
@@ -56,9 +62,9 @@ public final class Provisioner {
     public static int run(String command, Map<String, String> environment, URI api, Path account, PrintStream out)
             throws InterruptedException {
         Report report = new Report(out, command.equals("verify"));
-        Provisioner provisioner = new Provisioner(environment, report);
+        Provisioner provisioner = new Provisioner(environment, api, account, report);
         return switch (command) {
-            case "apply", "verify" -> provisioner.provision(api, account);
+            case "apply", "verify" -> provisioner.provision();
             case "rebalance" -> provisioner.rebalance();
             default -> {
                 out.println("Use apply, verify or rebalance, not \"" + command + "\".");
@@ -89,7 +95,7 @@ public final class Provisioner {
             int staying = described.staying().size();
             new StartingBrokers(settings, report)
                     .await(described.brokers().size(), admin -> staying, "replicas are to be on", patience());
-            MetadataBarrier barrier = barrier();
+            MetadataBarrier barrier = barrier(List.of());
             try (Admin admin = Admin.create(barrier.await())) {
                 new ReplicaMoves(admin, barrier, report, file, folder("TOPICS", "topics"), patience()).run();
             }
@@ -97,24 +103,25 @@ public final class Provisioner {
         return report.end("replicas");
     }
 
-    private int provision(URI api, Path account) throws InterruptedException {
+    private int provision() throws InterruptedException {
         List<Description> topics = new ArrayList<>();
         List<Description> applications = new ArrayList<>();
         attempt(() -> {
             awaitBrokers();
-            Map<String, Object> client = barrier().await();
-            // The files are read after the waits, so that a Job that has waited does not apply a description that is
-            // reverted by now.
+            Optional<Map<String, Object>> client = currentBrokers();
+            // The files are read after the waits, because the description may have been reverted meanwhile.
             topics.addAll(Description.in(folder("TOPICS", "topics")));
             applications.addAll(Description.in(folder("APPLICATIONS", "applications")));
-            reconcile(client, topics, applications, api, account);
-            if (report.hasWritten()) {
-                client = barrier().await();
-                if (!report.hasProblems()) {
-                    // Writing again could undo the changes of a newer Job.
-                    report.startReadingBack();
-                    reconcile(client, topics, applications, api, account);
+            if (client.isEmpty()) {
+                // The Job has failed, but a broker that hangs must not keep a permission alive on the other brokers.
+                try (Admin admin = Admin.create(settings())) {
+                    reconcile(admin, applications);
                 }
+                return;
+            }
+            reconcile(client.get(), topics, applications);
+            if (report.hasWritten()) {
+                readBack(topics, applications);
             }
         });
         return report.end(
@@ -133,23 +140,57 @@ public final class Provisioner {
                         patience());
     }
 
-    private MetadataBarrier barrier() {
-        long seconds = Long.parseLong(environment.getOrDefault("METADATA_TIMEOUT_SECONDS", "600"));
-        return new MetadataBarrier(settings(), report, Duration.ofSeconds(seconds));
+    /** The settings of a client once all brokers are current. Otherwise, the report has the problem. */
+    private Optional<Map<String, Object>> currentBrokers() throws InterruptedException {
+        try {
+            return Optional.of(
+                    barrier(Description.in(folder("TOPICS", "topics"))).await());
+        } catch (ProvisioningException e) {
+            report.problem(e.getMessage());
+            return Optional.empty();
+        }
     }
 
-    private void reconcile(
-            Map<String, Object> client, List<Description> topics, List<Description> applications, URI api, Path account)
+    private MetadataBarrier barrier(List<Description> topics) {
+        long seconds = Long.parseLong(environment.getOrDefault("METADATA_TIMEOUT_SECONDS", "600"));
+        return new MetadataBarrier(
+                settings(), topics.stream().map(Description::name).toList(), report, Duration.ofSeconds(seconds));
+    }
+
+    /**
+     * Only compares, because writing again could undo the changes of a newer Job. The comparison is repeated, because brokers that migrate
+     * from ZooKeeper can all agree on an old state.
+     */
+    private void readBack(List<Description> topics, List<Description> applications) throws InterruptedException {
+        Map<String, Object> client = barrier(topics).await();
+        if (report.hasProblems()) {
+            return;
+        }
+        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(patience());
+        while (true) {
+            report.startReadingBack();
+            reconcile(client, topics, applications);
+            if (!report.hasProblems() || System.nanoTime() - end >= 0) {
+                return;
+            }
+            TimeUnit.SECONDS.sleep(2);
+            client = barrier(topics).await();
+        }
+    }
+
+    private void reconcile(Map<String, Object> client, List<Description> topics, List<Description> applications)
             throws InterruptedException {
         try (Admin admin = Admin.create(client)) {
             attempt(() -> new Topics(admin, report, Files.exists(file("REBALANCING")), growing).provision(topics));
-            attempt(() -> {
-                int seconds = report.waits() ? patience() : 0;
-                Secrets secrets = applications.isEmpty() ? null : new Secrets(api, account, seconds);
-                new Applications(admin, secrets, report, seconds).provision(applications);
-            });
+            attempt(() -> reconcile(admin, applications));
             attempt(() -> new Features(admin, report, patience()).provision(file("FEATURES")));
         }
+    }
+
+    private void reconcile(Admin admin, List<Description> applications) throws InterruptedException {
+        int seconds = report.waits() ? patience() : 0;
+        Secrets secrets = applications.isEmpty() ? null : new Secrets(api, account, seconds);
+        new Applications(admin, secrets, report, seconds).provision(applications);
     }
 
     private Path file(String variable) {

@@ -97,7 +97,7 @@ final class Quotas {
 
     private boolean alter(String subject, ClientQuotaEntity entity, List<Op> changes) {
         return changes.isEmpty()
-                || report.verifies()
+                || report.isReadOnly()
                 || report.succeeded(
                         subject,
                         admin.alterClientQuotas(List.of(new ClientQuotaAlteration(entity, changes)))

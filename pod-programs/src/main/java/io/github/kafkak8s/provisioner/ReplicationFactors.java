@@ -35,7 +35,7 @@ final class ReplicationFactors {
                 report.problem("topic " + name + ": has replication factor " + factor + ", but the description has "
                         + described + ". Set replicationFactor to " + factor
                         + ", or turn on rebalancing, so that a Job changes the replication factor");
-            } else if (report.verifies() && !report.readsBack()) {
+            } else if (report.isReadOnly() && !report.readsBack()) {
                 report.change(change);
             } else {
                 if (!report.readsBack()) {

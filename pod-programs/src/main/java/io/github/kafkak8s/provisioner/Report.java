@@ -22,13 +22,14 @@ public final class Report {
     }
 
     /** Whether this run only reports differences, and must change nothing. */
-    boolean verifies() {
+    boolean isReadOnly() {
         return verify || readsBack;
     }
 
-    /** Ends the changes of this run. From now on, each difference between Kafka and the description is a problem. */
-    void startReadingBack() {
+    /** Starts a comparison after the changes of this run, and forgets the last comparison. Each difference is now a problem. */
+    synchronized void startReadingBack() {
         readsBack = true;
+        problems.clear();
     }
 
     /** Whether this run waits for Secrets, and repeats requests that a restarting broker has missed. */

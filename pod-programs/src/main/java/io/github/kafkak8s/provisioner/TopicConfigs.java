@@ -26,15 +26,15 @@ final class TopicConfigs {
     private final Admin admin;
     private final Topics topics;
     private final Set<String> growing;
-    private final KeptSettings keptSettings;
+    private final RetentionMarkers markers;
     private KeptRecords kept;
 
     /** @param growing topics that keep their minimum of in-sync replicas, because their new replicas are not in sync yet */
-    TopicConfigs(Admin admin, Topics topics, Set<String> growing, KeptSettings keptSettings) {
+    TopicConfigs(Admin admin, Topics topics, Set<String> growing, RetentionMarkers markers) {
         this.admin = admin;
         this.topics = topics;
         this.growing = growing;
-        this.keptSettings = keptSettings;
+        this.markers = markers;
     }
 
     static Map<String, String> described(Description topic) {
@@ -64,7 +64,7 @@ final class TopicConfigs {
         changes.values().removeIf(Collection::isEmpty);
         for (List<String> chunk :
                 Answers.chunks(changes.keySet(), name -> changes.get(name).size())) {
-            topics.report(chunk, lines, topics.verifies() ? null : alter(chunk, changes));
+            topics.report(chunk, lines, topics.isReadOnly() ? null : alter(chunk, changes));
         }
     }
 
@@ -86,7 +86,7 @@ final class TopicConfigs {
 
     private List<AlterConfigOp> changes(String topic, Map<String, String> described, Config found, List<String> lines) {
         List<AlterConfigOp> changes = new ArrayList<>();
-        keptSettings.forget(topic);
+        markers.forget(topic);
         for (var setting : described.entrySet()) {
             String key = setting.getKey();
             String value = setting.getValue();
@@ -125,7 +125,7 @@ final class TopicConfigs {
         kept = kept == null ? new KeptRecords(topics.metadata()) : kept;
         String less = kept.lessThan(entry.name(), entry.value());
         if (less != null) {
-            keptSettings.keep(topic, entry.name());
+            markers.keep(topic, entry.name());
             topics.problem(
                     topic,
                     entry.name() + " is " + entry.value() + ", but is missing from the description. The default, "
@@ -139,10 +139,10 @@ final class TopicConfigs {
     /** Whether a value can replace a setting without deleting records of which no plan could warn. */
     private boolean mayReplace(String topic, ConfigEntry entry, String value) {
         String key = entry.name();
-        if (!keptSettings.wasKept(topic, key) || !KeptRecords.keepsLess(key, value, entry.value())) {
+        if (!markers.wasKept(topic, key) || !KeptRecords.keepsLess(key, value, entry.value())) {
             return true;
         }
-        keptSettings.keep(topic, key);
+        markers.keep(topic, key);
         topics.problem(
                 topic,
                 key + " is still " + entry.value() + ", because an earlier Job kept it. The described value, " + value

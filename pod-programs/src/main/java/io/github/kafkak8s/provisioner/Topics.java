@@ -102,7 +102,7 @@ final class Topics {
             report(
                     chunk,
                     deleted,
-                    report.verifies() ? null : admin.deleteTopics(chunk).topicNameValues());
+                    report.isReadOnly() ? null : admin.deleteTopics(chunk).topicNameValues());
         }
         create(missing);
         Map<String, TopicDescription> found = new TreeMap<>();
@@ -114,11 +114,11 @@ final class Topics {
         kept.keySet().retainAll(found.keySet());
         enlarge(kept, found);
         growing.addAll(ReplicationFactors.compare(admin, report, kept, found, hasMover));
-        KeptSettings keptSettings = new KeptSettings(admin, report);
-        missing.forEach(topic -> keptSettings.forget(topic.name()));
-        deleted.keySet().forEach(keptSettings::forget);
-        new TopicConfigs(admin, this, growing, keptSettings).provision(kept);
-        keptSettings.store();
+        RetentionMarkers markers = new RetentionMarkers(admin, report);
+        missing.forEach(topic -> markers.forget(topic.name()));
+        deleted.keySet().forEach(markers::forget);
+        new TopicConfigs(admin, this, growing, markers).provision(kept);
+        markers.store();
     }
 
     private void create(List<Description> topics) {
@@ -140,7 +140,7 @@ final class Topics {
             report(
                     lines.keySet(),
                     lines,
-                    report.verifies() ? null : admin.createTopics(created).values());
+                    report.isReadOnly() ? null : admin.createTopics(created).values());
         }
     }
 
@@ -172,7 +172,7 @@ final class Topics {
             report(
                     chunk,
                     lines,
-                    report.verifies() ? null : admin.createPartitions(request).values());
+                    report.isReadOnly() ? null : admin.createPartitions(request).values());
         }
     }
 
@@ -196,8 +196,8 @@ final class Topics {
         report.problem("topic " + topic + ": " + sentence);
     }
 
-    boolean verifies() {
-        return report.verifies();
+    boolean isReadOnly() {
+        return report.isReadOnly();
     }
 
     /**

@@ -93,12 +93,15 @@ class StaleMetadataTest {
     }
 
     @Test
-    void aBrokerThatNeverCatchesUpFailsTheJob() throws Exception {
+    void aBrokerThatNeverCatchesUpFailsTheJobButKeepsNoPermissionAlive() throws Exception {
+        assertThat(billing("orders,salaries").run("apply")).endsWith("exit code 0");
         stall();
 
+        // On a busy machine, the only attempt can also end at another broker.
         assertThat(billing("orders").with("METADATA_TIMEOUT_SECONDS", "0").run("apply"))
-                .startsWith("problem: ")
-                .contains("so this Job cannot tell whether the cluster is as described")
+                .startsWith("user billing: may no longer read topic salaries\n")
+                .containsPattern(
+                        "problem: broker [123] .*, so this Job cannot tell whether the cluster is as described")
                 .endsWith("exit code 1");
     }
 
@@ -107,6 +110,7 @@ class StaleMetadataTest {
         admin.allowRead("billing", "salaries");
 
         String log = billing("orders")
+                .patience(0)
                 .onLine(line -> {
                     if (line.startsWith("user billing: may no longer")) {
                         admin.allowRead("billing", "salaries");

@@ -15,7 +15,7 @@ import org.apache.kafka.common.quota.ClientQuotaFilter;
  * Remembers in Kafka which topic settings the Job has kept although the description lacks them. Plans and Helm compare descriptions, so they
  * take the next value for a change from the default, and cannot warn that it deletes records. Each marker is a quota that no client has.
  */
-final class KeptSettings {
+final class RetentionMarkers {
     private static final String MARKER = "kafka-k8s:kept:";
 
     private final Admin admin;
@@ -23,7 +23,7 @@ final class KeptSettings {
     private final Set<ClientQuotaEntity> stored;
     private final Map<ClientQuotaEntity, Boolean> wanted = new HashMap<>();
 
-    KeptSettings(Admin admin, Report report) {
+    RetentionMarkers(Admin admin, Report report) {
         this.admin = admin;
         this.report = report;
         this.stored = Answers.get(
@@ -47,7 +47,7 @@ final class KeptSettings {
     void store() {
         List<ClientQuotaAlteration> changes = new ArrayList<>();
         wanted.forEach((marker, isKept) -> {
-            if (isKept != stored.contains(marker) && !report.verifies()) {
+            if (isKept != stored.contains(marker) && !report.isReadOnly()) {
                 changes.add(Quotas.flag(marker, isKept));
             }
         });
