@@ -59,12 +59,12 @@ final class Cluster implements AutoCloseable {
         this.admin = ask(() -> Admin.create(settings));
     }
 
-    /** All topics except Kafka's internal topics. */
+    /** All topics, including Kafka's internal topics. */
     SortedMap<String, TopicDescription> topics() {
         return ask(() -> {
             SortedMap<String, TopicDescription> topics = new TreeMap<>();
             new ClusterMetadata(admin, patience).forEachTopic(topic -> topics.put(topic.name(), topic));
-            topics.values().removeIf(TopicDescription::isInternal);
+
             return topics;
         });
     }

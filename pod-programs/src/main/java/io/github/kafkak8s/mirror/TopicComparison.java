@@ -32,6 +32,9 @@ final class TopicComparison {
         this.old = source.topics();
         this.copies = target.topics();
         this.ids = new SourceTopics(old, target, copies);
+        // Kafka's internal topics identify a cluster, but are never copied.
+        old.values().removeIf(TopicDescription::isInternal);
+        copies.values().removeIf(TopicDescription::isInternal);
     }
 
     /** Lists the topics of both clusters, and refuses a cluster that would be copied into itself. */

@@ -25,8 +25,9 @@ class MirrorSourceTest {
             assertThat(clusters.compare("reach", source, patience))
                     .startsWith("MirrorMaker waits, because the old cluster lists no topic.");
 
-            apply(job(folder, source).topic("orders").topic("customers"));
-            apply(job(folder, twin.admin()).topic("orders").topic("customers"));
+            apply(job(folder, source).topic("orders"));
+            clusters.old.commit("readers", "orders", 0);
+            apply(job(folder, twin.admin()).topic("orders"));
             assertThat(clusters.compare("reach", source, patience)).endsWith("exit code 0");
             storeOffset(clusters.target.admin(), "orders");
 
