@@ -28,6 +28,7 @@ public final class CopyScript {
     public static ExtraContainer inJob(ExtraContainer container) {
         return container
                 .env("KAFKA_K8S_ACCOUNT", EnvironmentSource.field("spec.serviceAccountName"))
+                .env("KAFKA_K8S_JOB", EnvironmentSource.field("metadata.labels['batch.kubernetes.io/job-name']"))
                 .env("KAFKA_K8S_NAMESPACE", EnvironmentSource.field("metadata.namespace"));
     }
 

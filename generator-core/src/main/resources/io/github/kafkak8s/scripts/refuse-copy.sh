@@ -26,13 +26,23 @@ if [ "${POD_NAME%-*}" != "@NAMES@" ]; then
   refuse name "${POD_NAME%-*}" "@NAMES@"
 fi
 #@else
-# People name Jobs freely, so a Job's ServiceAccount stands for its name. A prefix or a suffix marks a copy.
-pod=$(printenv HOSTNAME)
-name=${KAFKA_K8S_ACCOUNT:-${pod%-*-*}}
+if [ -n "${KAFKA_K8S_JOB:-}" ]; then
+  # People choose other names for Jobs, or for their ServiceAccounts. Only a copy has the same prefix and suffix in both.
+  name=$KAFKA_K8S_ACCOUNT
+  owner=$KAFKA_K8S_JOB
+else
+  # The name of a Deployment's pod ends with a hash, which Kubernetes may cut, and five random characters.
+  name=$(printenv HOSTNAME | sed -E 's/-?.{5}$//; s/-[^-]*$//')
+  owner=$name
+fi
 names="@NAMES@"
 for rendered in $names; do
-  case $name in
-    ?*"$rendered"* | "$rendered"?*) refuse name "$name" "$rendered" ;;
-  esac
+  prefix=${name%%"$rendered"*}
+  suffix=${name#*"$rendered"}
+  if [ "$name" = "$prefix$rendered$suffix" ] && [ -n "$prefix$suffix" ]; then
+    case $owner in
+      "$prefix"*"$suffix"*) refuse name "$name" "$rendered" ;;
+    esac
+  fi
 done
 #@end

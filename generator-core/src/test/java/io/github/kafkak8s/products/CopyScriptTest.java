@@ -3,6 +3,7 @@ package io.github.kafkak8s.products;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.kafkak8s.config.NoRestart;
 import io.github.kafkak8s.containers.CompanionPods;
 import io.github.kafkak8s.containers.ProvisioningPods;
 import io.github.kafkak8s.layout.Layout;
@@ -68,11 +69,16 @@ class CopyScriptTest {
 
     @Test
     void aJobRunsUnderAnyNameButNotInACopy() throws Exception {
-        assertThat(job("production", "shop-topics")).isEmpty();
-        assertThat(job("production", "account-of-a-decoration")).isEmpty();
-        assertThat(job("staging", "shop-topics")).isEqualTo(refusal("namespace", "staging", "production"));
-        assertThat(job("production", "b-shop-topics")).isEqualTo(refusal("name", "b-shop-topics", "shop-topics"));
-        assertThat(job("production", "shop-certs-b")).isEqualTo(refusal("name", "shop-certs-b", "shop-certs"));
+        assertThat(job("production", "my-shop-topics-again", "shop-topics")).isEmpty();
+        for (String ofDecoration : List.of("other", "shop-topics-irsa", "prod-shop-topics")) {
+            assertThat(job("production", "shop-topics-8fb7dc70", ofDecoration)).isEmpty();
+        }
+        assertThat(job("staging", "shop-topics-8fb7dc70", "shop-topics"))
+                .isEqualTo(refusal("namespace", "staging", "production"));
+        assertThat(job("production", "b-shop-replicas-8fb7dc70", "b-shop-topics"))
+                .isEqualTo(refusal("name", "b-shop-topics", "shop-topics"));
+        assertThat(job("production", "shop-certs-b-29976677", "shop-certs-b"))
+                .isEqualTo(refusal("name", "shop-certs-b", "shop-certs"));
     }
 
     @Test
@@ -86,15 +92,14 @@ class CopyScriptTest {
             String name = "shop-" + companion.name();
             Map<String, String> own = Map.of("HOSTNAME", name + "-5d9c7b6f4-x2k8p");
 
+            assertThat(NoRestart.without(files.get(entry.getKey()))).doesNotContain(CopyScript.FILE);
             assertThat(run(files, CopyScript.FILE, resolver("production"), own)).isEmpty();
             assertThat(run(files, entry.getKey(), resolver("staging"), own))
                     .isEqualTo(refusal("namespace", "staging", "production"));
-            assertThat(run(
-                            files,
-                            entry.getKey(),
-                            resolver("production"),
-                            Map.of("HOSTNAME", name + "-b-5d9c7b6f4-x2k8p")))
-                    .isEqualTo(refusal("name", name + "-b", name));
+            for (String wholeOrCutHash : List.of("-5d9c7b6f4-x2k8p", "-5d9x2k8p")) {
+                assertThat(run(files, entry.getKey(), "", Map.of("HOSTNAME", name + "-b" + wholeOrCutHash)))
+                        .isEqualTo(refusal("name", name + "-b", name));
+            }
         }
     }
 
@@ -103,18 +108,12 @@ class CopyScriptTest {
                 server, pod, folder, Map.of("KUBERNETES_SERVICE_HOST", "api", "/etc/resolv.conf", resolver));
     }
 
-    private String job(String namespace, String account) throws Exception {
+    private String job(String namespace, String job, String account) throws Exception {
         return run(
                 ProvisioningPods.files(Layout.of(SHOP)),
                 CopyScript.FILE,
                 "",
-                Map.of(
-                        "HOSTNAME",
-                        "shop-topics-again-1-x2k8p",
-                        "KAFKA_K8S_NAMESPACE",
-                        namespace,
-                        "KAFKA_K8S_ACCOUNT",
-                        account));
+                Map.of("KAFKA_K8S_JOB", job, "KAFKA_K8S_NAMESPACE", namespace, "KAFKA_K8S_ACCOUNT", account));
     }
 
     /** The output of a script, which must fail if and only if it prints something. */
@@ -129,8 +128,10 @@ class CopyScriptTest {
                                     "/etc/kafka-k8s|/etc(?=/resolv)|/dev(?=/termination)",
                                     Matcher.quoteReplacement(folder.toString())));
         }
-        ProcessBuilder command =
-                new ProcessBuilder("bash", folder.resolve(script).toString()).redirectErrorStream(true);
+        ProcessBuilder command = new ProcessBuilder(
+                        script.equals("cmak.sh") ? "bash" : "sh",
+                        folder.resolve(script).toString())
+                .redirectErrorStream(true);
         command.environment().put("KUBERNETES_SERVICE_HOST", "api");
         command.environment().putAll(variables);
         Process process = command.start();
