@@ -15,8 +15,9 @@ import java.util.stream.Stream;
  *
  * @param folders the most likely folder first; empty for a new cluster
  * @param source where the folders are: the output folder, or the state that {@code kafka-k8s.before} names
+ * @param isOfOutputFolder false if the user has named the files of one cluster, so that no other folder counts
  */
-record Baseline(Rendering rendering, List<ClusterFolder> folders, RenderedFolders source) {
+record Baseline(Rendering rendering, List<ClusterFolder> folders, RenderedFolders source, boolean isOfOutputFolder) {
 
     /** Finds the baselines for all manifests of a module. */
     static List<Baseline> of(Output output, List<Rendering> manifests, RenderedFolders source) {
@@ -37,7 +38,7 @@ record Baseline(Rendering rendering, List<ClusterFolder> folders, RenderedFolder
                     && (!source.equals(output.project().output())
                             || differingManifests(own.manifests().committed(), rendering.files())
                                     .isEmpty());
-            baselines.add(new Baseline(rendering, isOnlyOwn ? List.of(own) : folders, source));
+            baselines.add(new Baseline(rendering, isOnlyOwn ? List.of(own) : folders, source, true));
         }
         return baselines;
     }

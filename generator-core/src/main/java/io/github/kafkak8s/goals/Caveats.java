@@ -8,8 +8,11 @@ import io.github.kafkak8s.changes.finding.Findings;
 import io.github.kafkak8s.definitions.Definition;
 import io.github.kafkak8s.folders.ClusterFolder;
 import io.github.kafkak8s.options.Options;
+import io.github.kafkak8s.output.OutputFolder;
 import io.github.kafkak8s.plan.Delivery;
 import io.github.kafkak8s.plan.Plan;
+import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -48,9 +51,14 @@ final class Caveats {
             baseline.withManifests().stream().limit(1).forEach(this::editedManifests);
         } else {
             leftManifests();
+        }
+        if (!comparesManifests()) {
             oldChart().ifPresent(this::changedChart);
         }
-        addedToChart();
+        if (!isInPlace()) {
+            editedVersions();
+        }
+        addedFiles();
         return findings.others();
     }
 
@@ -67,17 +75,78 @@ final class Caveats {
                 changedChart(folder);
             }
         }
+        if (isInPlace() && output.withManifests()) {
+            // A version that is generated may still wait for its deployment.
+            baseline.source().of(rendering.definition().folder()).stream()
+                    .filter(folder ->
+                            folder.hasManifests() && !baseline.folders().contains(folder))
+                    .forEach(this::otherFolder);
+        }
+        formerFolders();
         return ofAnyChange();
     }
 
-    /** Names the files that Helm renders together with the generated chart; empty if there are none. */
+    private boolean isInPlace() {
+        return baseline.source().equals(output.project().output());
+    }
+
+    private boolean comparesManifests() {
+        return output.withManifests() && !baseline.withManifests().isEmpty();
+    }
+
+    /** After a move, or a move back, the GitOps tool may still follow the folder that is no longer generated. */
+    private void formerFolders() {
+        if (!baseline.isOfOutputFolder()) {
+            return;
+        }
+        output.project().left(baseline.source(), output.found()).stream()
+                .flatMap(cluster -> baseline.source().of(cluster).stream().limit(1))
+                .filter(folder -> !baseline.folders().contains(folder))
+                .forEach(folder -> {
+                    SortedMap<String, String> old = folder.manifests().committed();
+                    List<String> changed = Baseline.differingManifests(old, rendering.files());
+                    if (!changed.isEmpty() && Changes.isUpdate(old, rendering.files())) {
+                        findings.note(Effect.NONE, ifRunsFrom(folder, changed));
+                    }
+                });
+    }
+
+    /** The folders of other versions may be deployed, and generate never writes them again. */
+    private void editedVersions() {
+        if (baseline.source().version().isEmpty()) {
+            return;
+        }
+        Path versions =
+                baseline.source().directory().resolve(rendering.definition().folder());
+        for (String version : OutputFolder.clustersIn(versions)) {
+            ClusterFolder now = new ClusterFolder(target.path().resolveSibling(version));
+            if (!now.equals(target) && now.exists()) {
+                List<String> changed = Baseline.differing(
+                        new ClusterFolder(versions.resolve(version)).appliedFiles(), now.appliedFiles());
+                if (!changed.isEmpty()) {
+                    findings.note(
+                            Effect.ONE_WAY,
+                            "These files of the version " + version + " change: " + some(changed)
+                                    + ". A cluster that runs from that version changes too. Review the diff.");
+                }
+            }
+        }
+    }
+
+    private String ifRunsFrom(ClusterFolder folder, List<String> changed) {
+        return "If the cluster runs from " + name(folder) + ", these files change: " + some(changed)
+                + ". For the steps, run plan with that folder as kafka-k8s.before.";
+    }
+
+    /** Names the files that are applied together with the generated files; empty if there are none. */
     static Optional<String> ofAddedFiles(Project project, Definition definition) {
         ClusterFolder folder = project.output().target(definition.folder());
-        return Optional.of(folder.addedToChart().keySet())
+        return Optional.of(folder.addedFiles().keySet())
                 .filter(added -> !added.isEmpty())
-                .map(added -> project.command().name(folder.path())
-                        + "/chart contains files that generate did not write: " + String.join(", ", added)
-                        + ". Helm installs them with the chart, but kafka-k8s cannot check them. Review these files.");
+                .map(
+                        added -> project.command().name(folder.path())
+                                + " contains files that generate did not write: " + String.join(", ", added)
+                                + ". Helm or your GitOps tool can apply them, but kafka-k8s cannot check them. Review these files.");
     }
 
     private void otherFolder(ClusterFolder folder) {
@@ -92,10 +161,7 @@ final class Caveats {
         Effect effect = Plan.of("", Delivery.ofManifests(name(target)), old, rendering.files(), changes)
                 .effect();
         String condition = "If the cluster runs from " + name(folder);
-        findings.note(
-                effect,
-                condition + ", these files change: " + some(changed)
-                        + ". For the steps, run plan with that folder as kafka-k8s.before.");
+        findings.note(effect, ifRunsFrom(folder, changed));
         changes.others().stream()
                 .filter(Finding::isWarning)
                 .forEach(warning -> findings.note(warning.effect(), condition + ": " + warning));
@@ -108,7 +174,7 @@ final class Caveats {
                 .filter(file ->
                         file.endsWith(".yaml") && !old.getOrDefault(file, "").isEmpty())
                 .toList();
-        if (!edited.isEmpty() && baseline.source().equals(output.project().output())) {
+        if (!edited.isEmpty() && isInPlace()) {
             findings.note(
                     Options.in(old).equals(Options.in(rendering.files())) ? Effect.NONE : Effect.ONE_WAY,
                     "The new manifests are compared with edited files in " + name(folder) + ": " + some(edited)
@@ -120,8 +186,9 @@ final class Caveats {
     private void changedManifests(ClusterFolder folder) {
         List<String> changed = Baseline.differingManifests(folder.manifests().committed(), rendering.files());
         if (!changed.isEmpty()) {
+            boolean isEdited = !Collections.disjoint(changed, folder.manifests().editedFiles());
             findings.note(
-                    Effect.DYNAMIC,
+                    isEdited && !isInPlace() ? Effect.ONE_WAY : Effect.DYNAMIC,
                     "The new manifests differ from " + name(folder) + " in " + some(changed) + ". Review the diff.");
         }
     }
@@ -166,36 +233,36 @@ final class Caveats {
                     .orElse("");
             // With manifests, their comparison has already covered the objects that the chart's default values give.
             findings.note(
-                    output.withManifests() && versions.isEmpty() ? Effect.DYNAMIC : Effect.ONE_WAY,
+                    comparesManifests() && versions.isEmpty() ? Effect.DYNAMIC : Effect.ONE_WAY,
                     versions + "These files of the chart change: " + some(changed)
                             + ". kafka-k8s cannot tell from a chart whether pods restart"
                             + " or records are deleted. Save the output of helm get manifest, and run plan with -Dkafka-k8s.before=FILE.");
         }
     }
 
-    private void addedToChart() {
-        Optional<ClusterFolder> old = oldChart().filter(folder -> !folder.equals(target));
+    private void addedFiles() {
+        Optional<ClusterFolder> old = baseline.folders().stream().findFirst().filter(folder -> !folder.equals(target));
         if (old.isEmpty()) {
             ofAddedFiles(output.project(), rendering.definition()).ifPresent(text -> findings.note(Effect.NONE, text));
             return;
         }
-        SortedMap<String, String> before = old.get().addedToChart();
-        SortedMap<String, String> after = target.addedToChart();
+        SortedMap<String, String> before = old.get().addedFiles();
+        SortedMap<String, String> after = target.addedFiles();
         for (String file : Baseline.differing(before, after)) {
             String change = !before.containsKey(file)
                     ? "is new"
-                    : after.containsKey(file) ? "changes" : "existed in the old chart, and is missing";
+                    : after.containsKey(file) ? "changes" : "existed before, and is missing";
             findings.note(
                     Effect.ONE_WAY,
-                    name(target) + "/chart/" + file + " " + change
-                            + ". generate does not write this file, so kafka-k8s cannot tell its effect on a Helm release. Review the file.");
+                    name(target) + "/" + file + " " + change
+                            + ". generate does not write this file, so kafka-k8s cannot tell its effect. Review the file.");
         }
     }
 
     /** A Git revision is unpacked into a temporary folder, whose path means nothing to the reader. */
     private String name(ClusterFolder folder) {
         Project project = output.project();
-        return folder.equals(target) || baseline.source().equals(project.output())
+        return folder.equals(target) || isInPlace()
                 ? project.command().name(folder.path())
                 : "the old " + baseline.source().directory().relativize(folder.path());
     }

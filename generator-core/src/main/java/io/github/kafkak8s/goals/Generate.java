@@ -46,7 +46,9 @@ public final class Generate {
         if (changes.hasRefusals()) {
             if (!output.project().isScratch()) {
                 // A caveat can explain a refusal. Only manifests are refused, so no chart is compared.
-                baselines.forEach(baseline -> warnOfCaveats(baseline, List.of()));
+                baselines.stream()
+                        .filter(baseline -> !baseline.withManifests().isEmpty())
+                        .forEach(baseline -> warnOfCaveats(baseline, List.of()));
                 throw new GoalException(output.refusals(changes));
             }
             log.warn(output.refusals(changes)

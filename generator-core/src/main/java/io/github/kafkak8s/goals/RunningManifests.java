@@ -50,7 +50,7 @@ record RunningManifests(Path project, String name) {
         List<ClusterFolder> folders = Stream.of(new ClusterFolder(path.endsWith("manifests") ? path.getParent() : path))
                 .filter(folder -> isFolder() && folder.exists())
                 .toList();
-        return new Baseline(rendering, folders, new RenderedFolders(project, Optional.empty()));
+        return new Baseline(rendering, folders, new RenderedFolders(project, Optional.empty()), false);
     }
 
     /** The text of the file. The comparison skips what it cannot read, and would then only miss the StatefulSets. */

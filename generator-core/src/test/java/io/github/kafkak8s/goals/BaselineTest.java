@@ -9,6 +9,7 @@ import io.github.kafkak8s.model.KafkaCluster;
 import io.github.kafkak8s.model.KafkaVersion;
 import io.github.kafkak8s.model.ZooKeeper;
 import io.github.kafkak8s.model.companion.KafkaPixy;
+import io.github.kafkak8s.model.provisioning.Topic;
 import io.github.kafkak8s.output.OutputFolder;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -52,8 +53,8 @@ class BaselineTest {
 
         for (String before : new String[] {null, "HEAD"}) {
             assertThat(project.plan(brokers(3, 7), before)).contains("fewer-brokers:shop-broker:3", "30d -> 7d");
-            assertThat(project.plan(brokers(5, 30), before)).contains(NOTHING);
         }
+        assertThat(project.plan(brokers(5, 30), "HEAD")).contains(NOTHING);
         assertThatThrownBy(() -> project.generate(brokers(3, 7))).hasMessageContaining("fewer-brokers:shop-broker:3");
     }
 
@@ -65,6 +66,7 @@ class BaselineTest {
         assertThat(project.generate(brokers(3, 7)))
                 .containsPattern(
                         "Warning: .*If the cluster runs from deploy/shop/1.0.0: .*older than 7 days are deleted");
+        assertThat(project.plan(brokers(3, 7))).contains("(Shop): one-way", "older than 7 days are deleted");
     }
 
     @Test
@@ -157,6 +159,42 @@ class BaselineTest {
     }
 
     @Test
+    void aMoveBackNamesTheFolderThatMayRun() {
+        project.generate(brokers(3, 7));
+        project.environment = "production";
+        project.generate(brokers(3, 30));
+        project.environment = "";
+
+        assertThat(project.plan(brokers(3, 7)))
+                .contains("If the cluster runs from deploy/production/shop, these files change");
+    }
+
+    @Test
+    void anEditOfAnOlderVersionIsNamed() throws IOException {
+        release("1.0.0", SHOP);
+        release("1.1.0", SHOP);
+        project.commit();
+        project.edit("shop/1.0.0/manifests", "replicas: 3", "replicas: 1");
+
+        assertThat(project.plan(SHOP, "HEAD"))
+                .contains("(Shop): one-way", "version 1.0.0 change: manifests/60-statefulset-shop-broker.yaml");
+    }
+
+    @Test
+    void editedAndAddedManifestsAreOneWayInAPullRequest() throws IOException {
+        project.generate(SHOP);
+        project.commit();
+        Path override = Files.writeString(
+                project.deployed("shop/manifests/.argocd-source.yaml"), "kustomize: {namePrefix: b-}");
+        assertThat(project.check(SHOP)).containsPattern("Warning: .*manifests/.argocd-source.yaml");
+        assertThat(project.plan(SHOP, "HEAD")).contains("(Shop): one-way", ".argocd-source.yaml is new");
+
+        Files.delete(override);
+        project.edit("shop/manifests", "replicas: 3", "replicas: 1");
+        assertThat(project.plan(SHOP, "HEAD")).contains("(Shop): one-way");
+    }
+
+    @Test
     void windowsLineEndsChangeNothing() throws IOException {
         project.generate(OLDER);
         project.edit("shop/manifests", "\n", "\r\n");
@@ -182,7 +220,7 @@ class BaselineTest {
         project.commit();
         assertThat(project.plan(SHOP, "HEAD")).contains(NOTHING);
         Files.delete(template);
-        assertThat(project.plan(SHOP, "HEAD")).contains("extra.yaml existed in the old chart, and is missing");
+        assertThat(project.plan(SHOP, "HEAD")).contains("extra.yaml existed before, and is missing");
     }
 
     @Test
@@ -191,6 +229,11 @@ class BaselineTest {
         project.withManifests = false;
         project.generate(OLDER);
         assertThat(project.plan(SHOP)).contains(NOTHING);
+
+        project.withManifests = true;
+        assertThat(project.plan(SHOP.topics(Topic.named("orders").deleted())))
+                .containsPattern("one-way .*These files of the chart change");
+        project.withManifests = false;
 
         project.edit("shop/chart", "4.1.1", "4.4.0");
         project.environment = "production";
