@@ -48,10 +48,10 @@ class ReleaseSizeTest {
     Path folder;
 
     @Test
-    void fourPoolsFit() throws IOException {
+    void sixPoolsFit() throws IOException {
         KafkaCluster cluster =
                 KafkaCluster.named("c").coordination(KRaft.dedicated(3)).topics(Topic.named("t"));
-        for (int pool = 1; pool <= 4; pool++) {
+        for (int pool = 1; pool <= 6; pool++) {
             cluster = cluster.brokerPool("p" + pool, Brokers.of(1).firstNodeId(100 * pool));
         }
 

@@ -4,6 +4,7 @@ import com.jcraft.jzlib.Deflater;
 import com.jcraft.jzlib.DeflaterOutputStream;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
 import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -18,7 +19,9 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
@@ -50,6 +53,8 @@ public final class ProgramPacker {
             .atZone(ZoneId.systemDefault())
             .toInstant()
             .toEpochMilli();
+
+    private static final int CONSTANT_UTF8 = 1;
 
     private ProgramPacker() {}
 
@@ -106,7 +111,8 @@ public final class ProgramPacker {
             for (Path file : all.filter(Files::isRegularFile).toList()) {
                 if (!file.endsWith("package-info.class")) {
                     files.put(
-                            classes.relativize(file).toString().replace('\\', '/'), stripped(Files.readAllBytes(file)));
+                            classes.relativize(file).toString().replace('\\', '/'),
+                            withSortedTexts(stripped(Files.readAllBytes(file))));
                 }
             }
         }
@@ -138,6 +144,23 @@ public final class ProgramPacker {
             }
         };
         new ClassReader(compiled).accept(filter, ClassReader.SKIP_DEBUG);
+        return writer.toByteArray();
+    }
+
+    /** Puts similar names next to each other in the constant pool, which compresses better. */
+    private static byte[] withSortedTexts(byte[] compiled) throws IOException {
+        ClassReader reader = new ClassReader(compiled);
+        SortedSet<String> texts = new TreeSet<>();
+        for (int item = 1; item < reader.getItemCount(); item++) {
+            int start = reader.getItem(item);
+            if (start > 0 && compiled[start - 1] == CONSTANT_UTF8) {
+                texts.add(new DataInputStream(new ByteArrayInputStream(compiled, start, compiled.length - start))
+                        .readUTF());
+            }
+        }
+        ClassWriter writer = new ClassWriter(0);
+        texts.forEach(writer::newUTF8);
+        reader.accept(writer, 0);
         return writer.toByteArray();
     }
 
