@@ -34,6 +34,8 @@ data:
     {{- include "kafka-k8s.kafka.files.log4j.properties" . | nindent 4 }}
   ready.sh: |
     {{- include "kafka-k8s.kafka.broker.ready.sh" . | nindent 4 }}
+  refuse-copy.sh: |
+    {{- include "kafka-k8s.kafka.broker.refuse-copy.sh" . | nindent 4 }}
   server.properties: |
     {{- include "kafka-k8s.kafka.broker.server.properties" . | nindent 4 }}
   start.sh: |

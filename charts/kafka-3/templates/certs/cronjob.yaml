@@ -60,6 +60,18 @@ spec:
             - /opt/kafka/bin/kafka-run-class.sh
             - io.github.kafkak8s.provisioner.certificates.Renewal
             env:
+            - name: KAFKA_K8S_ACCOUNT
+              valueFrom:
+                fieldRef:
+                  fieldPath: spec.serviceAccountName
+            - name: KAFKA_K8S_JOB
+              valueFrom:
+                fieldRef:
+                  fieldPath: "metadata.labels['batch.kubernetes.io/job-name']"
+            - name: KAFKA_K8S_NAMESPACE
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.namespace
             - name: CA_SECRET
               value: {{ include "kafka-k8s.kafka.fullname" . }}-generated-ca
             - name: CLASSPATH

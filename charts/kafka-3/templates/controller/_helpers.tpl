@@ -84,6 +84,8 @@ setting=listener.name.controller_tls.ssl.keystore.type
 admin=/run/kafka-tls/admin.properties
 { cat /etc/kafka-k8s/admin.properties; echo ssl.endpoint.identification.algorithm=; } >"$admin"
 configure() { /opt/kafka/bin/kafka-configs.sh --bootstrap-controller "$host:9193" --command-config "$admin" --alter --entity-type brokers --entity-name "$id" "$@"; }
+# The next line restarts no pod when it changes.
+configure() (. /etc/kafka-k8s/functions.sh; /opt/kafka/bin/kafka-run-class.sh io.github.kafkak8s.node.NodeTool configure --bootstrap-controller "$host:9193" --command-config /etc/kafka-k8s/admin.properties --id "$id" --peers "$(peers)" "$@" >&2)
 reread() { configure --add-config "$setting=PEM" && { sleep 5; configure --delete-config "$setting" || true; }; }
 # The certificates themselves: a change that Kafka refuses is only in its log.
 serves() {
@@ -95,6 +97,8 @@ serves() {
 old=
 turn() { time=$(date +%s); [ $((time / 600 % 1000)) -eq $((id % 1000)) ] && [ $((time % 600)) -lt 300 ]; }
 whole() { timeout 50 /opt/kafka/bin/kafka-metadata-quorum.sh --bootstrap-controller "$host:9193" --command-config /etc/kafka-k8s/admin.properties describe --replication 2>/dev/null | awk '$7 == "Leader" { leader = 1 } $7 ~ /^(Leader|Follower)$/ && $4 >= 100 { behind = 1 } END { exit !leader || behind }'; }
+# The next line restarts no pod when it changes.
+whole() (. /etc/kafka-k8s/functions.sh; timeout 50 /opt/kafka/bin/kafka-run-class.sh io.github.kafkak8s.node.NodeTool whole --bootstrap-controller "$host:9193" --command-config /etc/kafka-k8s/admin.properties --id "$id" --peers "$(peers)" >/dev/null 2>&1)
 restart() {
   if whole; then
     echo "certificates.sh: restarts Kafka, whose connections to controllers have the old certificates."
@@ -430,9 +434,9 @@ if [ -f /run/kafka/in-sync ]; then
 fi
 answers localhost || { echo "Kafka does not answer yet"; exit 1; }
 {{- if .Values.tls.enabled }}
-if ! answer=$(timeout 50 /opt/kafka/bin/kafka-run-class.sh io.github.kafkak8s.node.NodeTool in-sync --bootstrap-controller "$host:9193" --command-config /etc/kafka-k8s/admin.properties --id "$id" 2>&1); then
+if ! answer=$(timeout 50 /opt/kafka/bin/kafka-run-class.sh io.github.kafkak8s.node.NodeTool in-sync --bootstrap-controller "$host:9193" --command-config /etc/kafka-k8s/admin.properties --id "$id" --peers "$(peers)" 2>&1); then
 {{- else }}
-if ! answer=$(timeout 50 /opt/kafka/bin/kafka-run-class.sh io.github.kafkak8s.node.NodeTool in-sync --bootstrap-controller "$host:9093" --id "$id" 2>&1); then
+if ! answer=$(timeout 50 /opt/kafka/bin/kafka-run-class.sh io.github.kafkak8s.node.NodeTool in-sync --bootstrap-controller "$host:9093" --id "$id" --peers "$(peers)" 2>&1); then
 {{- end }}
   answer=$(echo "$answer" | sed '/^Picked up /d')
   echo "${answer:-Kafka does not answer within 50 seconds}" | head -n 3
@@ -440,6 +444,34 @@ if ! answer=$(timeout 50 /opt/kafka/bin/kafka-run-class.sh io.github.kafkak8s.no
 fi
 touch /run/kafka/in-sync
 ready
+{{ end -}}
+
+{{- define "kafka-k8s.kafka.controller.refuse-copy.sh" -}}
+#!/bin/sh
+# Fails under another namespace or name, as in a Kustomize overlay. All addresses in this pod's files would lead to the original cluster.
+set -u
+if [ -z "${KUBERNETES_SERVICE_HOST:-}" ]; then
+  exit 0
+fi
+refuse() {
+  message="This pod stops, because it has the $1 $2 instead of $3, and would work on the original Kafka cluster: render the files again for the new $1."
+  if [ -w /dev/termination-log ]; then
+    echo "$message" >/dev/termination-log
+  fi
+  echo "$message" >&2
+  exit 1
+}
+
+# The kubelet puts the pod's namespace into the search domains.
+searched=$(grep -s '^search' /etc/resolv.conf | tr ' ' '\n' | sed -n 's/^\([^.]*\)[.]svc[.].*/\1/p')
+namespaces=${KAFKA_K8S_NAMESPACE:-$searched}
+if [ -n "$namespaces" ] && ! echo "$namespaces" | grep -qxF "{{ .Release.Namespace }}"; then
+  refuse namespace "$(echo "$namespaces" | head -n 1)" "{{ .Release.Namespace }}"
+fi
+
+if [ "${POD_NAME%-*}" != "{{ include "kafka-k8s.kafka.fullname" . }}-controller" ]; then
+  refuse name "${POD_NAME%-*}" "{{ include "kafka-k8s.kafka.fullname" . }}-controller"
+fi
 {{ end -}}
 
 {{- define "kafka-k8s.kafka.controller.server.properties" -}}
@@ -519,6 +551,8 @@ transaction.state.log.min.isr={{ include "kafka-k8s.kafka.minInsyncReplicas" (li
 set -eu
 # Without a trap, process 1 ignores the order to stop.
 trap 'exit 143' TERM
+# The next line restarts no pod when it changes.
+/bin/sh /etc/kafka-k8s/refuse-copy.sh
 # An emptyDir survives a restart of the container.
 rm -f /run/kafka/in-sync
 config=/run/kafka/server.properties

@@ -31,6 +31,18 @@ spec:
         - rebalance
         {{- include "kafka-k8s.kafka.topics.program" . | nindent 8 }}
         env:
+        - name: KAFKA_K8S_ACCOUNT
+          valueFrom:
+            fieldRef:
+              fieldPath: spec.serviceAccountName
+        - name: KAFKA_K8S_JOB
+          valueFrom:
+            fieldRef:
+              fieldPath: "metadata.labels['batch.kubernetes.io/job-name']"
+        - name: KAFKA_K8S_NAMESPACE
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.namespace
         {{- if .Values.tls.enabled }}
         - name: ADMIN_CONFIG
           value: /etc/kafka-k8s/admin.properties

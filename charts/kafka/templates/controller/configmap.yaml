@@ -35,6 +35,8 @@ data:
     {{- include "kafka-k8s.kafka.files.log4j2.yaml" . | nindent 4 }}
   ready.sh: |
     {{- include "kafka-k8s.kafka.controller.ready.sh" . | nindent 4 }}
+  refuse-copy.sh: |
+    {{- include "kafka-k8s.kafka.controller.refuse-copy.sh" . | nindent 4 }}
   server.properties: |
     {{- include "kafka-k8s.kafka.controller.server.properties" . | nindent 4 }}
   start.sh: |

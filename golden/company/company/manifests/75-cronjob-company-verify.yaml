@@ -38,6 +38,18 @@ spec:
             - /opt/kafka/bin/kafka-run-class.sh
             - io.github.kafkak8s.provisioner.Provisioner
             env:
+            - name: KAFKA_K8S_ACCOUNT
+              valueFrom:
+                fieldRef:
+                  fieldPath: spec.serviceAccountName
+            - name: KAFKA_K8S_JOB
+              valueFrom:
+                fieldRef:
+                  fieldPath: "metadata.labels['batch.kubernetes.io/job-name']"
+            - name: KAFKA_K8S_NAMESPACE
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.namespace
             - name: ADMIN_CONFIG
               value: /etc/kafka-k8s/admin.properties
             - name: BOOTSTRAP_SERVERS

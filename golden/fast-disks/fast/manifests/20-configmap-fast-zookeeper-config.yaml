@@ -44,12 +44,40 @@ data:
         if [ "$name" = "(java)" ] && tr '\0' '\n' 2>/dev/null <"/proc/$parent/cmdline" | grep -q '/start[.]sh$'; then kill -9 "$pid"; fi
       done
     }
+  refuse-copy.sh: |
+    #!/bin/sh
+    # Fails under another namespace or name, as in a Kustomize overlay. All addresses in this pod's files would lead to the original cluster.
+    set -u
+    if [ -z "${KUBERNETES_SERVICE_HOST:-}" ]; then
+      exit 0
+    fi
+    refuse() {
+      message="This pod stops, because it has the $1 $2 instead of $3, and would work on the original Kafka cluster: render the files again for the new $1."
+      if [ -w /dev/termination-log ]; then
+        echo "$message" >/dev/termination-log
+      fi
+      echo "$message" >&2
+      exit 1
+    }
+
+    # The kubelet puts the pod's namespace into the search domains.
+    searched=$(grep -s '^search' /etc/resolv.conf | tr ' ' '\n' | sed -n 's/^\([^.]*\)[.]svc[.].*/\1/p')
+    namespaces=${KAFKA_K8S_NAMESPACE:-$searched}
+    if [ -n "$namespaces" ] && ! echo "$namespaces" | grep -qxF "kafka"; then
+      refuse namespace "$(echo "$namespaces" | head -n 1)" "kafka"
+    fi
+
+    if [ "${POD_NAME%-*}" != "fast-zookeeper" ]; then
+      refuse name "${POD_NAME%-*}" "fast-zookeeper"
+    fi
   start.sh: |
     #!/bin/sh
     # Gives this server its id, and runs ZooKeeper.
     set -eu
     # Without a trap, process 1 ignores the order to stop.
     trap 'exit 143' TERM
+    # The next line restarts no pod when it changes.
+    /bin/sh /etc/kafka-k8s/refuse-copy.sh
     echo "$((${POD_NAME##*-} + 1))" >/data/myid
     export SERVER_JVMFLAGS="-Xms512m -Xmx512m -XX:+ExitOnOutOfMemoryError"
     export JMXDISABLE=true

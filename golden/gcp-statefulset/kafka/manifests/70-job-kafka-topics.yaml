@@ -1,7 +1,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: kafka-topics-0c458906
+  name: kafka-topics-4bced88b
   namespace: kafka
   annotations:
     argocd.argoproj.io/compare-options: IgnoreExtraneous
@@ -32,6 +32,18 @@ spec:
         - /opt/kafka/bin/kafka-run-class.sh
         - io.github.kafkak8s.provisioner.Provisioner
         env:
+        - name: KAFKA_K8S_ACCOUNT
+          valueFrom:
+            fieldRef:
+              fieldPath: spec.serviceAccountName
+        - name: KAFKA_K8S_JOB
+          valueFrom:
+            fieldRef:
+              fieldPath: "metadata.labels['batch.kubernetes.io/job-name']"
+        - name: KAFKA_K8S_NAMESPACE
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.namespace
         - name: BOOTSTRAP_SERVERS
           value: "kafka-0.broker.kafka.svc.cluster.local:9091,kafka-1.broker.kafka.svc.cluster.local:9091,kafka-2.broker.kafka.svc.cluster.local:9091"
         - name: CLASSPATH

@@ -37,6 +37,18 @@ spec:
             - /opt/kafka/bin/kafka-run-class.sh
             - io.github.kafkak8s.provisioner.Provisioner
             env:
+            - name: KAFKA_K8S_ACCOUNT
+              valueFrom:
+                fieldRef:
+                  fieldPath: spec.serviceAccountName
+            - name: KAFKA_K8S_JOB
+              valueFrom:
+                fieldRef:
+                  fieldPath: "metadata.labels['batch.kubernetes.io/job-name']"
+            - name: KAFKA_K8S_NAMESPACE
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.namespace
             - name: BOOTSTRAP_SERVERS
               value: "kafka-0.broker.kafka.svc.cluster.local:9091,kafka-1.broker.kafka.svc.cluster.local:9091,kafka-2.broker.kafka.svc.cluster.local:9091"
             - name: CLASSPATH

@@ -1,7 +1,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: test-cluster-1-topics-1e59f88b
+  name: test-cluster-1-topics-7290e025
   namespace: default
   annotations:
     argocd.argoproj.io/compare-options: IgnoreExtraneous
@@ -32,6 +32,18 @@ spec:
         - /usr/bin/kafka-run-class
         - io.github.kafkak8s.provisioner.Provisioner
         env:
+        - name: KAFKA_K8S_ACCOUNT
+          valueFrom:
+            fieldRef:
+              fieldPath: spec.serviceAccountName
+        - name: KAFKA_K8S_JOB
+          valueFrom:
+            fieldRef:
+              fieldPath: "metadata.labels['batch.kubernetes.io/job-name']"
+        - name: KAFKA_K8S_NAMESPACE
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.namespace
         - name: BOOTSTRAP_SERVERS
           value: "test-cluster-1-0.test-cluster-1.default.svc.cluster.local:9091,test-cluster-1-1.test-cluster-1.default.svc.cluster.local:9091,test-cluster-1-2.test-cluster-1.default.svc.cluster.local:9091"
         - name: CLASSPATH

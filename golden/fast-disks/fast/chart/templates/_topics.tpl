@@ -79,7 +79,7 @@
 
 {{- define "kafka-k8s.fast.job" -}}
 {{- with first . }}
-{{- include "kafka-k8s.fast.fullname" . }}-{{ last $ }}-{{ printf "%s %s %d 7148e6887c41" (toJson .Values) .Chart.Version .Release.Revision | sha256sum | trunc 8 }}
+{{- include "kafka-k8s.fast.fullname" . }}-{{ last $ }}-{{ printf "%s %s %d 3ec43eaac316" (toJson .Values) .Chart.Version .Release.Revision | sha256sum | trunc 8 }}
 {{- end }}
 {{- end }}
 

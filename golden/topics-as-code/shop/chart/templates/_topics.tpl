@@ -68,7 +68,7 @@
 
 {{- define "kafka-k8s.shop.job" -}}
 {{- with first . }}
-{{- include "kafka-k8s.shop.fullname" . }}-{{ last $ }}-{{ printf "%s %s %d 270b51150d48" (toJson .Values) .Chart.Version .Release.Revision | sha256sum | trunc 8 }}
+{{- include "kafka-k8s.shop.fullname" . }}-{{ last $ }}-{{ printf "%s %s %d 6e9d832605bb" (toJson .Values) .Chart.Version .Release.Revision | sha256sum | trunc 8 }}
 {{- end }}
 {{- end }}
 

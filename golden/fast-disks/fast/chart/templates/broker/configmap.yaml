@@ -31,6 +31,8 @@ data:
     {{- include "kafka-k8s.fast.files.log4j.properties" . | nindent 4 }}
   ready.sh: |
     {{- include "kafka-k8s.fast.broker.ready.sh" . | nindent 4 }}
+  refuse-copy.sh: |
+    {{- include "kafka-k8s.fast.broker.refuse-copy.sh" . | nindent 4 }}
   server.properties: |
     {{- include "kafka-k8s.fast.broker.server.properties" . | nindent 4 }}
   start.sh: |

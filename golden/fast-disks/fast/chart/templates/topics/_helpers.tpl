@@ -39,6 +39,18 @@ volumes:
 
 {{- define "kafka-k8s.fast.topics.container" -}}
 env:
+- name: KAFKA_K8S_ACCOUNT
+  valueFrom:
+    fieldRef:
+      fieldPath: spec.serviceAccountName
+- name: KAFKA_K8S_JOB
+  valueFrom:
+    fieldRef:
+      fieldPath: "metadata.labels['batch.kubernetes.io/job-name']"
+- name: KAFKA_K8S_NAMESPACE
+  valueFrom:
+    fieldRef:
+      fieldPath: metadata.namespace
 - name: BOOTSTRAP_SERVERS
   value: {{ include "kafka-k8s.fast.brokerServers" . | quote }}
 - name: CLASSPATH

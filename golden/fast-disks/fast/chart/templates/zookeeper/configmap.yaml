@@ -16,6 +16,8 @@ data:
     {{- include "kafka-k8s.fast.zookeeper.facts.properties" . | nindent 4 }}
   functions.sh: |
     {{- include "kafka-k8s.fast.zookeeper.functions.sh" . | nindent 4 }}
+  refuse-copy.sh: |
+    {{- include "kafka-k8s.fast.zookeeper.refuse-copy.sh" . | nindent 4 }}
   start.sh: |
     {{- include "kafka-k8s.fast.zookeeper.start.sh" . | nindent 4 }}
   stop.sh: |

@@ -253,6 +253,34 @@ touch /run/kafka/in-sync
 ready
 {{ end -}}
 
+{{- define "kafka-k8s.payments.broker.refuse-copy.sh" -}}
+#!/bin/sh
+# Fails under another namespace or name, as in a Kustomize overlay. All addresses in this pod's files would lead to the original cluster.
+set -u
+if [ -z "${KUBERNETES_SERVICE_HOST:-}" ]; then
+  exit 0
+fi
+refuse() {
+  message="This pod stops, because it has the $1 $2 instead of $3, and would work on the original Kafka cluster: render the files again for the new $1."
+  if [ -w /dev/termination-log ]; then
+    echo "$message" >/dev/termination-log
+  fi
+  echo "$message" >&2
+  exit 1
+}
+
+# The kubelet puts the pod's namespace into the search domains.
+searched=$(grep -s '^search' /etc/resolv.conf | tr ' ' '\n' | sed -n 's/^\([^.]*\)[.]svc[.].*/\1/p')
+namespaces=${KAFKA_K8S_NAMESPACE:-$searched}
+if [ -n "$namespaces" ] && ! echo "$namespaces" | grep -qxF "{{ .Release.Namespace }}"; then
+  refuse namespace "$(echo "$namespaces" | head -n 1)" "{{ .Release.Namespace }}"
+fi
+
+if [ "${POD_NAME%-*}" != "{{ include "kafka-k8s.payments.fullname" . }}-broker" ]; then
+  refuse name "${POD_NAME%-*}" "{{ include "kafka-k8s.payments.fullname" . }}-broker"
+fi
+{{ end -}}
+
 {{- define "kafka-k8s.payments.broker.server.properties" -}}
 # Rendered by kafka-k8s. start.sh adds node.id and advertised.listeners.
 
@@ -293,6 +321,8 @@ share.coordinator.state.topic.min.isr={{ include "kafka-k8s.payments.minInsyncRe
 set -eu
 # Without a trap, process 1 ignores the order to stop.
 trap 'exit 143' TERM
+# The next line restarts no pod when it changes.
+/bin/sh /etc/kafka-k8s/refuse-copy.sh
 # An emptyDir survives a restart of the container.
 rm -f /run/kafka/in-sync
 config=/run/kafka/server.properties

@@ -28,6 +28,8 @@ data:
     {{- include "kafka-k8s.payments.files.log4j2.yaml" . | nindent 4 }}
   ready.sh: |
     {{- include "kafka-k8s.payments.controller.ready.sh" . | nindent 4 }}
+  refuse-copy.sh: |
+    {{- include "kafka-k8s.payments.controller.refuse-copy.sh" . | nindent 4 }}
   server.properties: |
     {{- include "kafka-k8s.payments.controller.server.properties" . | nindent 4 }}
   start.sh: |

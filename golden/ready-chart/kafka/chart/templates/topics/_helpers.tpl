@@ -86,6 +86,18 @@ volumes:
 
 {{- define "kafka-k8s.kafka.topics.container" -}}
 env:
+- name: KAFKA_K8S_ACCOUNT
+  valueFrom:
+    fieldRef:
+      fieldPath: spec.serviceAccountName
+- name: KAFKA_K8S_JOB
+  valueFrom:
+    fieldRef:
+      fieldPath: "metadata.labels['batch.kubernetes.io/job-name']"
+- name: KAFKA_K8S_NAMESPACE
+  valueFrom:
+    fieldRef:
+      fieldPath: metadata.namespace
 {{- if .Values.tls.enabled }}
 - name: ADMIN_CONFIG
   value: /etc/kafka-k8s/admin.properties
