@@ -23,20 +23,35 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A difference between the old installation and the rendered description is carried over, or needs consent. */
 class ComparisonTest {
-    private static final Attempt STATED = of("compared/stated-default");
+    static final Attempt STATED = of("compared/stated-default");
     private static final Attempt SHARED_PORT = of("compared/client-on-the-brokers-port");
     private static final Attempt ACLS = of("compared/move-with-acls").mirror();
-    private static final Attempt ZOOKEEPER = of("public/only-internal-topics-replicated");
+    static final Attempt ZOOKEEPER = of("public/only-internal-topics-replicated");
     private static final String EVERYONE = "setting:allow.everyone.if.no.acl.found";
 
     private static Attempt of(String file) {
         return Attempt.of(file).ids("events", 0, 1, 2);
     }
 
-    private static Attempt with(Attempt attempt, String variable, String value) {
+    static Attempt with(Attempt attempt, String variable, String value) {
         return attempt.replace(
                 "        volumeMounts:",
                 "        - {name: KAFKA_CFG_" + variable + ", value: '" + value + "'}\n        volumeMounts:");
+    }
+
+    /** Adds a listener next to the inter-broker listener PLAINTEXT. */
+    static Attempt listeners(String address, String protocol) {
+        return with(
+                STATED.replace("PLAINTEXT://:9092", "PLAINTEXT://:9092," + address),
+                "LISTENER_SECURITY_PROTOCOL_MAP",
+                "PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT," + address.replaceFirst("//.*", protocol));
+    }
+
+    private static Attempt ofBitnamisChart() {
+        return SHARED_PORT
+                .replace("SECOND", "CLIENT")
+                .replace("events-pods", "events-headless")
+                .replace("{app: events}", "{app.kubernetes.io/instance: events, app.kubernetes.io/managed-by: Helm}");
     }
 
     /** Adds the StatefulSet {@code more} to the same cluster. */
@@ -53,7 +68,7 @@ class ComparisonTest {
         return ImportedManifests.of(attempt.run()).settings(statefulSet);
     }
 
-    private static List<String> openPorts(Attempt attempt) {
+    static List<String> openPorts(Attempt attempt) {
         return ImportedManifests.of(attempt.run()).openPorts("events");
     }
 
@@ -138,13 +153,19 @@ class ComparisonTest {
 
     @Test
     void thePrivatePortOfAChartClosesUnlessAClientNamesIt() {
-        Attempt chart = SHARED_PORT.replace("SECOND", "CLIENT");
+        Attempt chart = ofBitnamisChart();
         Attempt unused = chart.replace("local:9092", "local:9094");
 
         assertThat(openPorts(chart)).contains("9092");
         assertThat(openPorts(unused)).containsExactly("9094");
         assertThat(unused.run().page())
                 .contains("The port 9092 (INTERNAL) of events closes to all but the cluster's own pods.");
+    }
+
+    @Test
+    void bitnamisImageAloneMakesNoPortPrivate() {
+        assertThat(openPorts(SHARED_PORT.replace("SECOND", "CLIENT").replace("local:9092", "local:9094")))
+                .contains("9092");
     }
 
     @Test
@@ -235,10 +256,8 @@ class ComparisonTest {
     @DisabledOnOs(OS.WINDOWS)
     void thePageStopsAPolicyThatWouldSeparateTheOldPods(int brokers, int controllers, int stops, @TempDir Path folder)
             throws IOException, InterruptedException {
-        Import.Result result = SHARED_PORT
-                .replace("SECOND", "CLIENT")
-                .replace("local:9092", "local:9094")
-                .run();
+        Import.Result result =
+                ofBitnamisChart().replace("local:9092", "local:9094").run();
         KafkaCluster edited = result.cluster()
                 .security(
                         s -> s.inherited(Inherited.between("INTERNAL", brokers).controllerPort(controllers)));

@@ -201,7 +201,7 @@ class ImportTest {
     void brokersOfAnotherSetAreAPool() {
         String set = Source.BITNAMI_22.objects().split("\n---\n", 2)[0];
         String more = set.replace("name: mine-kafka\n", "name: mine-kafka-more\n")
-                .replace("mine-kafka-headless", "mine-kafka-more")
+                .replace("mine-kafka-headless", "mine-kafka-more-headless")
                 .replace("value: broker,controller", "value: broker")
                 .replace("1073741824", "2147483648");
         String files =

@@ -1,5 +1,6 @@
 package io.github.kafkak8s.takeover.running;
 
+import io.github.kafkak8s.takeover.input.Field;
 import io.github.kafkak8s.takeover.input.KubernetesObjects;
 import io.github.kafkak8s.takeover.running.Installations.Workloads;
 import java.util.ArrayList;
@@ -30,9 +31,24 @@ public final class ClientListeners {
 
     /** Bitnami's charts reserve the listener INTERNAL for brokers, and send all clients to CLIENT. */
     public static boolean isPrivate(KafkaSet brokers, String listener) {
-        return brokers.distribution() == Distribution.BITNAMI
+        return isOfBitnamisChart(brokers)
                 && listener.equals("INTERNAL")
                 && brokers.listeners().ports().containsKey("CLIENT");
+    }
+
+    /** Hand-written manifests use the same image and the same names of listeners, but their clients may use INTERNAL. */
+    private static boolean isOfBitnamisChart(KafkaSet brokers) {
+        Field object = brokers.object();
+        Field labels = object.at("spec", "template", "metadata", "labels");
+        boolean isOfHelm = object.at("metadata", "annotations", "meta.helm.sh/release-name")
+                        .isPresent()
+                || labels.text("app.kubernetes.io/managed-by").equals("Helm");
+        boolean isRelease = isOfHelm
+                && labels.at("app.kubernetes.io/instance").isPresent()
+                && object.text("spec", "serviceName").endsWith("-headless");
+        // Charts up to 23 start this script, which also marks a rendered chart without Helm's labels.
+        return brokers.distribution() == Distribution.BITNAMI
+                && (isRelease || Commands.of(brokers).name("/scripts/setup.sh"));
     }
 
     /** An old NetworkPolicy may guard a port without a login. Policies add up, so a new rule for all peers would end that protection. */
