@@ -133,7 +133,9 @@ class ImportRefusalsTest {
                         "the old pods connect to each other with TLS (INTERNAL is SSL)."),
                 arguments(
                         Source.BITNAMI_22,
-                        change("CLIENT:PLAINTEXT", "CLIENT:SSL"),
+                        change(
+                                "CLIENT:PLAINTEXT,CONTROLLER:PLAINTEXT",
+                                "CLIENT:SSL,CONTROLLER:PLAINTEXT\n        - {name: KAFKA_TLS_CLIENT_AUTH, value: none}"),
                         "kafka-k8s.accept=listener:CLIENT"),
                 arguments(
                         Source.BITNAMI_22,

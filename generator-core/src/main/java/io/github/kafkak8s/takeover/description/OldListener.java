@@ -2,6 +2,7 @@ package io.github.kafkak8s.takeover.description;
 
 import io.github.kafkak8s.check.network.ListenerRules;
 import io.github.kafkak8s.takeover.input.Field;
+import io.github.kafkak8s.takeover.running.ClientCertificates;
 import io.github.kafkak8s.takeover.running.ClusterDomain;
 import io.github.kafkak8s.takeover.running.KafkaListeners;
 import io.github.kafkak8s.takeover.running.KafkaSet;
@@ -50,13 +51,7 @@ public record OldListener(
                 port,
                 tls,
                 sasl ? listeners.mechanisms(name) : List.of(),
-                // With SASL, Kafka asks only if the listener's own setting says so.
-                tls
-                        && (sasl
-                                        ? brokers.setting(KafkaListeners.prefix(name) + "ssl.client.auth")
-                                        : listeners.setting(name, "ssl.client.auth"))
-                                .orElse("")
-                                .equalsIgnoreCase("required"),
+                new ClientCertificates(brokers, name).areRequired(),
                 toEachPod || listeners.isAdvertisedOutside(name),
                 address(brokers, port, tls));
     }

@@ -48,6 +48,11 @@ public enum Distribution {
         return named == OTHER || (named == CONFLUENT && !container.text("image").matches("(.*/)?cp-kafka([:@].*)?"));
     }
 
+    /** Whether the entrypoint always writes {@code log.dirs}, so that Kafka ignores {@code log.dir}. */
+    boolean setsLogDirs() {
+        return this == BITNAMI || this == CONFLUENT || this == WURSTMEISTER;
+    }
+
     /** Where records are if no setting says so. */
     String logDir() {
         return logDir;

@@ -35,6 +35,9 @@ record Entrypoint(Field container, Commands commands, Set<String> variables) {
         if (!runs()) {
             return Effect.UNSURE;
         }
+        if (name.matches("KAFKA_(CFG_)?LOG_DIR") && Distribution.of(container).setsLogDirs()) {
+            return Effect.IGNORED;
+        }
         return switch (Distribution.named(container)) {
             case APACHE, CONFLUENT, WURSTMEISTER ->
                 name.startsWith("KAFKA_") && !isOfBitnami ? Effect.READ : Effect.IGNORED;

@@ -26,6 +26,9 @@ public record IdleSetting(Field field, String reason) {
         if (stated.effect() != Effect.IGNORED) {
             return Optional.empty();
         }
+        if (stated.key().equals("log.dir") && set.distribution().setsLogDirs() && KafkaSettings.areVariables(set)) {
+            return Optional.of("it had no effect, because the old image sets log.dirs, which overrides log.dir");
+        }
         return Optional.of(
                 KafkaSettings.areVariables(set)
                         ? "it had no effect, because the old image does not read it"
