@@ -17,6 +17,10 @@ public record Acls(EffectiveSettings before, EffectiveSettings after) {
     static final Set<String> BUILT_IN =
             Set.of(TlsConfig.ACLS_IN_KRAFT, TlsConfig.ACLS_IN_ZOOKEEPER, "kafka.security.auth.SimpleAclAuthorizer");
 
+    /** The settings that turn a certificate or a login into a user name, and that a description cannot state. */
+    static final String USER_NAMES =
+            "(listener\\.name\\..*\\.)?ssl\\.principal\\.mapping\\.rules|listener\\.name\\..*\\.principal\\.builder\\.class";
+
     private static final String GRANT =
             " Describe these clients as applications before they connect; see docs/topics.md.";
 
@@ -41,10 +45,26 @@ public record Acls(EffectiveSettings before, EffectiveSettings after) {
                 .filter(reason -> key.equals(SUPER_USERS) && lostSuperUsers().isEmpty());
     }
 
+    /** Whether the loss of a setting changes the user names to which the old ACLs refer. */
+    boolean renamesUsers(String key) {
+        return key.matches(USER_NAMES)
+                && before.states(AUTHORIZER)
+                && before.states(key)
+                && !before.get(key).equals("DEFAULT")
+                && !before.get(key).equals(after.get(key));
+    }
+
+    boolean keepsOnlyNamesOfSuperUsers() {
+        return lostSuperUsers().isEmpty() && before.stated().keySet().stream().anyMatch(this::renamesUsers);
+    }
+
     /** Who loses or gains access because a setting differs, and the remedy. */
     Optional<String> consequence(String key) {
         if (key.equals(SUPER_USERS)) {
             return Optional.of("ACLs would restrict " + String.join(" and ", lostSuperUsers()) + "." + GRANT);
+        } else if (renamesUsers(key)) {
+            return Optional.of("Clients would get other user names, which match neither their ACLs nor the super users."
+                    + " Use the full subjects of their certificates in superUsers(…) and in ACLs; see docs/logins.md.");
         } else if (key.equals(EVERYONE) && before.get(key).equals("true")) {
             return Optional.of(
                     "All clients except super users would lose access to the topics and groups that have no ACL."

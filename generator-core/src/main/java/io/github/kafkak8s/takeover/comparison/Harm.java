@@ -18,8 +18,13 @@ public enum Harm {
     ELECTIONS(
             "unclean\\.leader\\.election\\.enable",
             "After a failure, partitions can then lose records or stay offline."),
+    TOKENS("delegation\\.token\\.(secret|master)\\.key", "Clients can then no longer log in with delegation tokens."),
+    STORED_PASSWORDS(
+            "password\\.encoder\\.(old\\.)?secret",
+            "Brokers then cannot decrypt the passwords in their dynamic settings."),
     ACCESS(
-            "authorizer\\..*|super\\.users|allow\\.everyone.*|principal\\.builder\\.class|.*\\.policy\\.class\\.name",
+            "authorizer\\..*|super\\.users|allow\\.everyone.*|principal\\.builder\\.class|.*\\.policy\\.class\\.name|"
+                    + Acls.USER_NAMES,
             "Clients can then lose or gain permissions.");
 
     private final String keys;
@@ -37,7 +42,11 @@ public enum Harm {
 
     /** Whether the value on dedicated controllers matters as much as the brokers' value. */
     boolean concernsControllers() {
-        return this == ELECTIONS || this == ACCESS;
+        return this == ELECTIONS || this == ACCESS || this == TOKENS;
+    }
+
+    boolean isOfSecret() {
+        return this == TOKENS || this == STORED_PASSWORDS;
     }
 
     String consequence() {

@@ -40,6 +40,10 @@ final class SettingComparison {
         this.acls = new Acls(before, after);
     }
 
+    Field oldObject() {
+        return old.object();
+    }
+
     PodSet podSet() {
         return podSet;
     }
@@ -89,6 +93,12 @@ final class SettingComparison {
                 field.became(Outcome.OURS, "it had no effect, because a setting in a smaller unit overrides it");
             } else if (!differs(key)) {
                 field.confirm(after.states(key) || after.isOverridden(key) ? "" : "same as Kafka's default");
+            } else if (acls.renamesUsers(key)) {
+                leave(key, field, findings);
+            } else if (key.equals(Acls.SUPER_USERS) && acls.keepsOnlyNamesOfSuperUsers()) {
+                field.differs(
+                        Outcome.LEFT,
+                        "the list keeps these names, but clients can get other user names, and then are no super users");
             } else if (kind != SettingKind.CARRIED) {
                 field.differs(kind.outcome(), kind.reason());
             } else {
@@ -115,9 +125,11 @@ final class SettingComparison {
             field.differs(Outcome.LEFT, difference + cause);
             return;
         }
-        String remedy = cause.isEmpty()
-                ? " Give all old pods the same value, and export the objects again."
-                : " Check that the new value suits your clients, or set another value in the description.";
+        String remedy = harm.get().isOfSecret()
+                ? " Store the value in a Kubernetes Secret, and set the key in the description with a config provider."
+                : cause.isEmpty()
+                        ? " Give all old pods the same value, and export the objects again."
+                        : " Check that the new value suits your clients, or set another value in the description.";
         findings.add(
                 "setting:" + key,
                 field,

@@ -43,8 +43,6 @@ record StrimziListeners(Resource resource, AclOptions acls, ImportProblems findi
                             Outcome.OURS,
                             "pods in the same namespace can connect. To allow other clients, use peers(…); see docs/listeners.md");
         }
-        kafka.at("authorization")
-                .became(Outcome.LEFT, "describe your users and their ACLs as applications; see docs/topics.md");
         return NewCluster.withMirror(
                 NewCluster.withListeners(cluster, listeners, acls, findings, (listener, old) -> listener),
                 NewCluster.forMirror(listeners, acls.areOn()).map(this::mirror),
