@@ -43,7 +43,10 @@ class PublicManifestsTest {
                         Access.addresses("203.0.113.7:19090", "203.0.113.7:19091", "203.0.113.7:19092")
                         """),
                 arguments(
-                        of("connect-beside-scram").ids("changes", 1).accept("listener:INTERNAL", "user:changes"), """
+                        of("connect-beside-scram")
+                                .ids("changes", 1)
+                                .accept("listener:INTERNAL", "user:changes", "mesh:changes"),
+                        """
                         .logFolder("store")
                         .clusterDomain("site.lan")
                         .set("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer")

@@ -1,10 +1,12 @@
 package io.github.kafkak8s.takeover.comparison;
 
+import io.fabric8.kubernetes.api.model.Service;
 import io.github.kafkak8s.layout.PodSet;
 import io.github.kafkak8s.takeover.input.ImportProblems;
 import io.github.kafkak8s.takeover.input.KubernetesObjects;
 import io.github.kafkak8s.takeover.running.KafkaSet;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -46,6 +48,7 @@ public record Comparison(KubernetesObjects objects, List<OldSettings> settings, 
         for (SettingComparison comparison : compareSettings(rendering)) {
             comparison.judge(findings);
             changed.addAll(comparison.changes());
+            PodMetadata.judge(comparison.oldObject(), rendering.podMetadata(comparison.podSet()), findings);
         }
         List<String> ofPods = new ArrayList<>();
         for (KafkaSet set : replaced) {
@@ -55,8 +58,21 @@ public record Comparison(KubernetesObjects objects, List<OldSettings> settings, 
                         .ifPresent(ofPods::add);
             });
         }
+        ofPods.addAll(judgeServices(rendering, findings));
         OverwrittenObjects.judge(objects, replaced, rendering, findings);
         return new Changes(changed, ofPods);
+    }
+
+    private List<String> judgeServices(Rendering rendering, ImportProblems findings) {
+        List<String> lost = new ArrayList<>();
+        for (Service rendered : rendering.services()) {
+            objects.find("Service", rendered.getMetadata().getName())
+                    .ifPresent(old -> replaced.stream()
+                            .filter(set -> set.isSelectedBy(old))
+                            .max(Comparator.comparing(KafkaSet::isBroker))
+                            .ifPresent(set -> lost.addAll(new ServiceComparison(set, old, rendered).judge(findings))));
+        }
+        return lost;
     }
 
     private List<SettingComparison> compareSettings(Rendering rendering) {

@@ -2,8 +2,10 @@ package io.github.kafkak8s.takeover.comparison;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.PodSecurityContext;
 import io.fabric8.kubernetes.api.model.PodSpec;
+import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.VolumeMount;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
@@ -36,6 +38,17 @@ public record Rendering(Layout layout, List<HasMetadata> objects) {
     Map<String, String> settings(PodSet podSet) {
         return PropertiesFile.values(
                 object(ConfigMap.class, podSet.configMap()).getData().get("server.properties"));
+    }
+
+    ObjectMeta podMetadata(PodSet podSet) {
+        return object(StatefulSet.class, podSet.name()).getSpec().getTemplate().getMetadata();
+    }
+
+    List<Service> services() {
+        return objects.stream()
+                .filter(Service.class::isInstance)
+                .map(Service.class::cast)
+                .toList();
     }
 
     PodSecurityContext securityContext(PodSet podSet) {

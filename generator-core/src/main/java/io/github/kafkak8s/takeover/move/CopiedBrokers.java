@@ -109,7 +109,8 @@ public final class CopiedBrokers {
         clients.stream().filter(OldListener::hasPasswords).forEach(passwords::check);
         first.listeners()
                 .bootstrapServices()
-                .filter(OutsideServices::isOutside)
+                .filter(service -> OutsideServices.isOutside(service)
+                        || service.at("spec", "externalIPs").isPresent())
                 .filter(service -> service.items("spec", "ports").stream()
                         .anyMatch(port ->
                                 clients.stream().anyMatch(old -> !old.isOutside() && old.port() == first.target(port))))
@@ -142,8 +143,9 @@ public final class CopiedBrokers {
 
     private Optional<JavaExpression<MirrorMaker>> mirror() {
         KafkaListeners all = first.listeners();
-        List<OldListener> listeners =
-                listeners(Stream.concat(all.ofClients().stream(), Stream.of(all.betweenBrokers())));
+        List<OldListener> listeners = listeners(Stream.concat(
+                all.ofClients().stream(),
+                Stream.of(all.betweenBrokers())));
         boolean isOld = first.version().map(version -> version.isBefore(2, 1)).orElse(first.isWithZooKeeper());
         // The listener between brokers is the last resort: the old NetworkPolicies may close it.
         return NewCluster.forMirror(listeners(all.ofClients().stream()), first.hasAuthorizer())
