@@ -221,7 +221,7 @@ class HandWrittenTest {
                                         "export KAFKA_LISTENERS=PLAINTEXT://:9092,CLIENT://:9094 KAFKA_LISTENER_SECURITY_PROTOCOL_MAP=PLAINTEXT:PLAINTEXT,CLIENT:PLAINTEXT"
                                                 + " KAFKA_ADVERTISED_LISTENERS=PLAINTEXT://$HOSTNAME:9092,CLIENT://kafka.example.com:$((31090 + $ID))"),
                                 ""),
-                        "clients outside Kubernetes use the listener CLIENT, but not every broker"),
+                        "clients outside Kubernetes use the listener CLIENT at kafka.example.com:$((31090 + $ID)), but not every broker"),
                 arguments(
                         set(
                                 env(

@@ -59,6 +59,8 @@ public record Comparison(KubernetesObjects objects, List<OldSettings> settings, 
             });
         }
         ofPods.addAll(judgeServices(rendering, findings));
+        replaced.forEach(set ->
+                PortComparison.judgeAdvertised(set, rendering.layout().cluster().listeners(), findings));
         OverwrittenObjects.judge(objects, replaced, rendering, findings);
         return new Changes(changed, ofPods);
     }

@@ -1,8 +1,10 @@
 package io.github.kafkak8s.takeover.comparison;
 
+import io.github.kafkak8s.model.listener.Listener;
 import io.github.kafkak8s.takeover.comparison.Rendering.Reach;
 import io.github.kafkak8s.takeover.input.Field;
 import io.github.kafkak8s.takeover.input.ImportProblems;
+import io.github.kafkak8s.takeover.running.AdvertisedAddresses;
 import io.github.kafkak8s.takeover.running.ClientListeners;
 import io.github.kafkak8s.takeover.running.KafkaListeners;
 import io.github.kafkak8s.takeover.running.KafkaSet;
@@ -19,11 +21,16 @@ final class PortComparison {
     /** Returns a sentence for each port that closes. */
     static List<String> judge(KafkaSet set, IntFunction<Reach> reach, ImportProblems findings) {
         Map<Integer, String> names = containerPorts(set);
-        set.listeners().ports().forEach((name, port) -> {
-            names.put(port, name);
-            listener(set, name, port, reach.apply(port), findings);
-        });
         List<String> closed = new ArrayList<>();
+        set.listeners().ports().forEach((name, port) -> {
+            if (set.listeners().loopback(name).isPresent()) {
+                names.remove(port);
+                loopback(set, name, reach.apply(port), findings);
+            } else {
+                names.put(port, name);
+                listener(set, name, port, reach.apply(port), findings);
+            }
+        });
         names.forEach((port, name) -> {
             Reach peers = reach.apply(port);
             if (peers != Reach.ANYONE) {
@@ -34,10 +41,46 @@ final class PortComparison {
         return closed;
     }
 
+    /** Asks for consent if the new brokers advertise another port. Only listeners for outside clients keep their addresses. */
+    static void judgeAdvertised(KafkaSet set, List<Listener> described, ImportProblems findings) {
+        for (Listener listener : described) {
+            String name = listener.nameInKafka();
+            if (set.isBroker() && !listener.isOutside() && !findings.has("listener:" + name)) {
+                new AdvertisedAddresses(set, name)
+                        .withOtherPort(listener.port())
+                        .ifPresent(
+                                address -> findings.add(
+                                        "listener:" + name,
+                                        OldSettings.of(set).field("advertised.listeners"),
+                                        "the listener " + name + " advertises " + address
+                                                + ", but the new brokers advertise their DNS names with the port "
+                                                + listener.port()
+                                                + ". If clients can reach only the old address, add access(Access.addresses(…)) to the listener; see docs/outside.md."));
+            }
+        }
+    }
+
+    /** A description cannot bind a listener to loopback, and such a listener often grants everything without a login. */
+    private static void loopback(KafkaSet set, String name, Reach peers, ImportProblems findings) {
+        Field field = OldSettings.of(set).field("listeners");
+        String bound = "the listener " + name + " is bound to "
+                + set.listeners().loopback(name).orElseThrow() + ", which only its own pod can reach. ";
+        String consequence = switch (peers) {
+            case NOBODY ->
+                "The new pods cannot bind a listener to loopback, so the description leaves this listener out."
+                        + " Switch sidecars and scripts that use this port to another listener.";
+            case OWN_PODS ->
+                "The new pods listen on all addresses, so only the NetworkPolicy protects this port."
+                        + " Check that your network plugin enforces NetworkPolicies.";
+            case ANYONE ->
+                "The takeover would open this port to every pod. In the description, replace anyPeer() with peers(…).";
+        };
+        findings.add("listener:" + name, field, bound + consequence);
+    }
+
     private static void listener(KafkaSet set, String name, int port, Reach peers, ImportProblems findings) {
         KafkaListeners listeners = set.listeners();
-        Field field = set.settings()
-                .getOrDefault("listeners", Field.missing(set.object().toString()));
+        Field field = OldSettings.of(set).field("listeners");
         boolean isPrivate =
                 !set.isBroker() || listeners.ofControllers().contains(name) || ClientListeners.isPrivate(set, name);
         if (peers != Reach.ANYONE

@@ -8,6 +8,7 @@ import io.github.kafkak8s.takeover.input.Field;
 import io.github.kafkak8s.takeover.input.ImportProblems;
 import io.github.kafkak8s.takeover.input.Outcome;
 import io.github.kafkak8s.takeover.java.JavaExpression;
+import io.github.kafkak8s.takeover.running.AdvertisedAddresses;
 import io.github.kafkak8s.takeover.running.KafkaListeners;
 import io.github.kafkak8s.takeover.running.KafkaSet;
 import io.github.kafkak8s.takeover.running.ListenerAddress;
@@ -111,6 +112,10 @@ record ListenerOptions(
                         .findFirst()
                         .orElse(brokers.settings().getOrDefault("listeners", brokers.container())),
                 "clients outside Kubernetes use the listener " + name
+                        + new AdvertisedAddresses(brokers, name)
+                                .inForeignDomain()
+                                .map(address -> " at " + address)
+                                .orElse("")
                         + (staying
                                 ? ", but its addresses are missing from the kafka-k8s.meta file."
                                         + " Run import without -Dkafka-k8s.meta, and recreate the file with the command that it prints."

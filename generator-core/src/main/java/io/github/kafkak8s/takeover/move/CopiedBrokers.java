@@ -122,7 +122,21 @@ public final class CopiedBrokers {
         cluster = NewCluster.withListeners(
                 cluster, clients, new AclOptions(OldSettings.of(first), choices), findings, passwords::withPlainUsers);
         selectors(cluster.value(), findings);
+        loopbackListeners(findings);
         return NewCluster.withMirror(cluster, mirror(), findings);
+    }
+
+    private void loopbackListeners(ImportProblems findings) {
+        KafkaListeners all = first.listeners();
+        all.ports().keySet().stream()
+                .filter(name -> !all.ofControllers().contains(name))
+                .forEach(
+                        name -> all.loopback(name)
+                                .ifPresent(
+                                        address -> findings.risk(
+                                                first.settings().get("listeners"),
+                                                "the listener " + name + " is bound to " + address
+                                                        + ", and the new cluster has no such listener. Switch sidecars and scripts that use this port to another listener.")));
     }
 
     /** A selector such as {@code app.kubernetes.io/name: kafka} fits the pods of both clusters. */
@@ -145,7 +159,8 @@ public final class CopiedBrokers {
         KafkaListeners all = first.listeners();
         List<OldListener> listeners = listeners(Stream.concat(
                 all.ofClients().stream(),
-                Stream.of(all.betweenBrokers())));
+                Stream.of(all.betweenBrokers())
+                        .filter(name -> all.loopback(name).isEmpty())));
         boolean isOld = first.version().map(version -> version.isBefore(2, 1)).orElse(first.isWithZooKeeper());
         // The listener between brokers is the last resort: the old NetworkPolicies may close it.
         return NewCluster.forMirror(listeners(all.ofClients().stream()), first.hasAuthorizer())

@@ -22,6 +22,7 @@ public final class ClientListeners {
         Integer port = listeners.ports().get(between);
         if (port != null
                 && !names.contains(between)
+                && listeners.loopback(between).isEmpty()
                 && ((!isPrivate(brokers, between) && bypassesNoLogin(listeners, between))
                         || hasClient(running, port))) {
             names.add(between);

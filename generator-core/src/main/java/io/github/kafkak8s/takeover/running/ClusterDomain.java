@@ -23,6 +23,7 @@ public final class ClusterDomain {
                 .map(name::matcher)
                 .filter(Matcher::find)
                 .map(found -> found.group(1))
+                .filter(domain -> !domain.equals("clusterset.local"))
                 .findFirst();
     }
 }

@@ -105,6 +105,7 @@ public record KafkaListeners(KafkaSet set) {
     public List<String> ofClients() {
         Map<String, Integer> ports = ports();
         ports.keySet().removeAll(ofControllers());
+        ports.keySet().removeIf(name -> loopback(name).isPresent());
         return ports.keySet().stream()
                 .filter(name -> !name.equals(betweenBrokers())
                         || ports.keySet().stream()
@@ -145,7 +146,7 @@ public record KafkaListeners(KafkaSet set) {
                 .stream()
                 .flatMap(ListenerAddress::all)
                 .filter(address -> address.listener().equals(listener))
-                .map(address -> address.host() + ":" + address.port())
+                .map(ListenerAddress::hostAndPort)
                 .findFirst();
     }
 
@@ -163,6 +164,14 @@ public record KafkaListeners(KafkaSet set) {
                 .orElse(List.of());
     }
 
+    /** The address of a listener that accepts connections only from its own pod. */
+    public Optional<String> loopback(String listener) {
+        return ListenerAddress.all(set.setting("listeners").orElse(""))
+                .filter(address -> address.listener().equals(listener) && address.isLoopback())
+                .map(ListenerAddress::hostAndPort)
+                .findFirst();
+    }
+
     /** Whether a listener answers at localhost within its pod. */
     public boolean isAtLocalhost(String listener) {
         return ListenerAddress.all(set.setting("listeners").orElse(""))
@@ -176,7 +185,8 @@ public record KafkaListeners(KafkaSet set) {
      */
     public boolean isAdvertisedOutside(String listener) {
         int port = ports().getOrDefault(listener, 0);
-        if (set.pod().text("hostNetwork").equals("true")
+        if (new AdvertisedAddresses(set, listener).inForeignDomain().isPresent()
+                || set.pod().text("hostNetwork").equals("true")
                 || set.container().items("ports").stream()
                         .anyMatch(one -> one.at("hostPort").isPresent()
                                 && one.text("containerPort").equals(Integer.toString(port)))) {
@@ -203,12 +213,7 @@ public record KafkaListeners(KafkaSet set) {
     }
 
     private Stream<String> advertisedHosts(String listener) {
-        Optional<String> advertised = set.setting("advertised.listeners")
-                .or(() ->
-                        set.setting("advertised.host.name").map(host -> "PLAINTEXT://" + Names.inAddress(host) + ":0"));
-        return ListenerAddress.all(advertised.orElse(""))
-                .filter(address -> address.listener().equals(listener))
-                .map(ListenerAddress::host);
+        return new AdvertisedAddresses(set, listener).stated().map(ListenerAddress::host);
     }
 
     /** Kubernetes finds pods and Services by short names, too: {@code POD.SERVICE} or {@code SERVICE.NAMESPACE}. */

@@ -15,6 +15,15 @@ import java.util.stream.Stream;
 public record ListenerAddress(String listener, String host, String port) {
     private static final Pattern ENTRY = Pattern.compile("\\s*([A-Za-z0-9_-]+)://(\\[[^]]*]|[^:]*):(.+?)\\s*");
 
+    /** Whether only the pod itself can reach this address. */
+    public boolean isLoopback() {
+        return host.matches("(?i)localhost|127([.][0-9]+){3}|\\[[0:]+1]");
+    }
+
+    public String hostAndPort() {
+        return host + ":" + port;
+    }
+
     /** Those of a setting. */
     public static Stream<ListenerAddress> all(String setting) {
         return Stream.of(setting.split(",", -1))
