@@ -19,7 +19,7 @@ public final class CopyScript {
         return text(podSet.cluster(), true, podSet.name());
     }
 
-    /** @param names of the Deployments that run the script, and of the ServiceAccounts of the Jobs that run it */
+    /** The script for the Deployments with these names, and for the Jobs whose ServiceAccounts have these names. */
     public static String ofClients(KafkaCluster cluster, String... names) {
         return text(cluster, false, String.join(" ", names));
     }
