@@ -35,7 +35,8 @@ class InheritedLoginsTest {
                     """)
     void eachClientGetsItsPassword(String list, String passwords) throws IOException, InterruptedException {
         String script = file(Layout.of(TAKEN).brokers(), "start.sh");
-        String lines = script.substring(script.indexOf("set -f\n"), script.indexOf(NoRestart.MARK));
+        int start = script.indexOf("set -f\n");
+        String lines = script.substring(start, script.indexOf(NoRestart.MARK, start));
         ProcessBuilder shell = new ProcessBuilder(
                         "sh", "-euc", lines + "echo \"$INHERITED_CLIENT_PASSWORD_1 $INHERITED_CLIENT_PASSWORD_2\"")
                 .redirectErrorStream(true);

@@ -95,10 +95,9 @@ class SyncScriptsTest {
 
         assertThat(run(dedicated, SyncScripts.READY, "c-controller-1").exitCode())
                 .isZero();
-        assertThat(calls())
-                .singleElement()
-                .asString()
-                .matches("in-sync --bootstrap-controller c-controller-1\\S+:9093 --id 1001");
+        assertThat(String.join(" ", calls()))
+                .matches(
+                        "in-sync --bootstrap-controller c-controller-1\\S+:9093 --id 1001 --peers( c-controller-[012]\\S+){3}");
     }
 
     @Test

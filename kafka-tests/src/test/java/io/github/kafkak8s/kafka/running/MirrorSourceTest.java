@@ -25,7 +25,7 @@ class MirrorSourceTest {
             assertThat(clusters.compare("reach", source, patience))
                     .startsWith("MirrorMaker waits, because the old cluster lists no topic.");
 
-            apply(job(folder, source).topic("orders"));
+            apply(job(folder, source).topic("orders", "partitions=2"));
             clusters.old.commit("readers", "orders", 0);
             apply(job(folder, twin.admin()).topic("orders"));
             assertThat(clusters.compare("reach", source, patience)).endsWith("exit code 0");
