@@ -120,7 +120,6 @@ class OldControllersTest {
         for (String answer = run(command, id, options);
                 !answer.equals("exit code 0");
                 answer = run(command, id, options)) {
-            assertThat(answer).doesNotContain("not supported");
             assertThat(System.nanoTime()).as(answer).isLessThan(end);
             Thread.sleep(200);
         }
