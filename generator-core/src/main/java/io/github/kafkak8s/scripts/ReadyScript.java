@@ -15,13 +15,15 @@ public final class ReadyScript {
     private ReadyScript() {}
 
     public static String of(PodSet podSet) {
+        boolean broker = podSet.kind() == PodSet.Kind.BROKER;
+        String ownDisk = broker ? "" : " --config " + PodPaths.RUN_DIR + "/server.properties";
         return TextFile.of(ReadyScript.class, SyncScripts.READY)
-                .when("BROKER", podSet.kind() == PodSet.Kind.BROKER)
+                .when("BROKER", broker)
                 .with("CONFIG_DIR", PodPaths.CONFIG_DIR)
                 .with("IN_SYNC", SyncScripts.IN_SYNC)
                 .with("SILENT", SILENT)
                 .with("WAITING", GuardScript.WAITING)
-                .with("ASK_IN_SYNC", NodeTools.askCluster(podSet, "in-sync"))
+                .with("ASK_IN_SYNC", NodeTools.askCluster(podSet, "in-sync") + ownDisk)
                 .text();
     }
 }

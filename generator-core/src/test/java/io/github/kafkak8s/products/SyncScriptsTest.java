@@ -97,7 +97,7 @@ class SyncScriptsTest {
                 .isZero();
         assertThat(String.join(" ", calls()))
                 .matches(
-                        "in-sync --bootstrap-controller c-controller-1\\S+:9093 --id 1001 --peers( c-controller-[012]\\S+){3}");
+                        "in-sync --bootstrap-controller c-controller-1\\S+:9093 --id 1001 --peers( c-controller-[012]\\S+){3} --config \\S+/server.properties");
     }
 
     @Test

@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.AlterConfigOp.OpType;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigResource;
 
 /**
@@ -27,6 +28,8 @@ final class ActiveController implements Closeable {
 
     private final Connection connection;
     private final Quorum quorum;
+    /** A dynamic quorum knows each voter together with its disk. */
+    private final Map<Integer, Uuid> directoryIds = new TreeMap<>();
 
     private ActiveController(Connection connection, Login login) throws IOException {
         this.connection = connection;
@@ -62,14 +65,24 @@ final class ActiveController implements Closeable {
         return quorum;
     }
 
-    /** Sends version 0 of DescribeQuorum. Its arrays and texts begin with their length plus one, and each structure ends with a zero. */
+    /** Whether the quorum still lists a lost disk of the voter. The old entry looks caught up for a while, but the node cannot vote. */
+    boolean expectsAnotherDisk(LocalNode voter) throws IOException {
+        Uuid expected = directoryIds.getOrDefault(voter.id(), Uuid.ZERO_UUID);
+        return !expected.equals(Uuid.ZERO_UUID) && !expected.toString().equals(voter.directoryId());
+    }
+
+    /**
+     * Sends version 2 of DescribeQuorum, or version 0 before Kafka 3.9. Its arrays and texts begin with their length plus one, and each
+     * structure ends with a zero.
+     */
     private Quorum describeQuorum() throws IOException {
-        ByteBuffer request = Connection.request(DESCRIBE_QUORUM, 0).put((byte) 0);
+        int version = connection.newestVersion(DESCRIBE_QUORUM) < 2 ? 0 : 2;
+        ByteBuffer request = Connection.request(DESCRIBE_QUORUM, version).put((byte) 0);
         request.put((byte) 2).put((byte) (METADATA.length() + 1)).put(METADATA.getBytes(UTF_8));
         ByteBuffer answer = connection.ask(request.put((byte) 2).putInt(0).put(new byte[3]));
-        Connection.requireSuccess(skip(answer, 1));
+        requireSuccess(skip(answer, 1), version);
         // The answer repeats the topic and the partition.
-        Connection.requireSuccess(skip(answer, 2 + METADATA.length() + 1 + Integer.BYTES));
+        requireSuccess(skip(answer, 2 + METADATA.length() + 1 + Integer.BYTES), version);
         // The leader's id and epoch come before the high watermark.
         long highWatermark = skip(answer, 2 * Integer.BYTES).getLong();
         if (highWatermark < 0) {
@@ -77,10 +90,23 @@ final class ActiveController implements Closeable {
         }
         Map<Integer, Long> logEnds = new TreeMap<>();
         for (int voters = answer.get() - 1; voters > 0; voters--) {
-            logEnds.put(answer.getInt(), answer.getLong());
-            skip(answer, 1);
+            int id = answer.getInt();
+            if (version == 2) {
+                directoryIds.put(id, new Uuid(answer.getLong(), answer.getLong()));
+            }
+            logEnds.put(id, answer.getLong());
+            // Version 2 has two timestamps before the end of the structure.
+            skip(answer, version == 2 ? 2 * Long.BYTES + 1 : 1);
         }
         return new Quorum(highWatermark, logEnds);
+    }
+
+    /** In version 2 of DescribeQuorum, an optional message follows each error code. */
+    private static void requireSuccess(ByteBuffer answer, int version) throws IOException {
+        Connection.requireSuccess(answer);
+        if (version == 2) {
+            skip(answer, Math.max(0, answer.get() - 1));
+        }
     }
 
     /**

@@ -73,6 +73,19 @@ final class Connection implements Closeable {
         return receive();
     }
 
+    /** The newest version of a request that the node accepts, or -1. */
+    int newestVersion(int key) throws IOException {
+        ByteBuffer answer = ask(request(API_VERSIONS, 0));
+        requireSuccess(answer);
+        // After their number, the entries have a key, the oldest version and the newest version.
+        for (int entry = answer.position() + Integer.BYTES; entry < answer.limit(); entry += 3 * Short.BYTES) {
+            if (answer.getShort(entry) == key) {
+                return answer.getShort(entry + 2 * Short.BYTES);
+            }
+        }
+        return -1;
+    }
+
     LogEnd logEnd(TopicPartition partition) throws IOException {
         return new LogEnd(
                 listOffset(partition, MAX_TIMESTAMP).epoch(),

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 
-/** The settings and the disks of the node in this pod, before Kafka starts. */
+/** The settings and the disks of the node in this pod. */
 final class LocalNode {
     /** guard.sh puts this file into each empty folder, and deletes it when the pod is ready. It grows by a byte with each attempt. */
     private static final String MARKER = "catching-up";
@@ -23,18 +23,23 @@ final class LocalNode {
     private static final String METADATA = "__cluster_metadata-0";
 
     private final Path file;
-    private final Properties settings = new Properties();
+    private final Properties settings;
 
-    private LocalNode(Path file) {
+    private LocalNode(Path file, Properties settings) {
         this.file = file;
+        this.settings = settings;
     }
 
     static LocalNode read(Path serverProperties) throws IOException {
-        LocalNode node = new LocalNode(serverProperties);
-        try (InputStream text = Files.newInputStream(serverProperties)) {
-            node.settings.load(text);
+        return new LocalNode(serverProperties, properties(serverProperties));
+    }
+
+    private static Properties properties(Path file) throws IOException {
+        Properties properties = new Properties();
+        try (InputStream text = Files.newInputStream(file)) {
+            properties.load(text);
         }
-        return node;
+        return properties;
     }
 
     /** A file beside the settings, in the folder that the pod's scripts share. */
@@ -44,6 +49,11 @@ final class LocalNode {
 
     int id() {
         return Integer.parseInt(settings.getProperty("node.id", settings.getProperty("broker.id")));
+    }
+
+    /** The id that formatting gave to the disk with the metadata. */
+    String directoryId() throws IOException {
+        return properties(metadataDir().resolve("meta.properties")).getProperty("directory.id", "");
     }
 
     boolean isBroker() {

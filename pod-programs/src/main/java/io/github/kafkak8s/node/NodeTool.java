@@ -99,7 +99,11 @@ public final class NodeTool {
             throws IOException, InterruptedException {
         try (ActiveController leader = ActiveController.among(addresses, login)) {
             return switch (command) {
-                case "in-sync" -> leader.quorum().behind(id);
+                case "in-sync" ->
+                    options.containsKey("--config")
+                                    && leader.expectsAnotherDisk(LocalNode.read(Path.of(options.get("--config"))))
+                            ? Optional.of("not yet in the quorum: its voters include the previous disk of " + id)
+                            : leader.quorum().behind(id);
                 case "whole" -> leader.quorum().anyBehind();
                 case "configure" -> {
                     leader.configure(id, options.getOrDefault("--add-config", options.get("--delete-config")));

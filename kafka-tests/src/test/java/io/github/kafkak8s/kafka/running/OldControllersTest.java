@@ -9,13 +9,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Dedicated controllers that Kafka's own tools cannot reach, as after a takeover. */
+/** Dedicated controllers as a takeover finds them: with old metadata, unreachable addresses or a dynamic quorum. */
 class OldControllersTest {
     private static final List<Integer> VOTERS = List.of(0, 1, 2);
     private static final String PLAIN =
@@ -101,6 +102,32 @@ class OldControllersTest {
         }
     }
 
+    @Test
+    void aControllerWithANewDiskIsNotReadyWhileADynamicQuorumListsTheLostDisk() throws Exception {
+        List<Map<String, String>> all = VOTERS.stream().map(nodes::settings).toList();
+        for (Map<String, String> settings : all) {
+            settings.put(
+                    "controller.quorum.bootstrap.servers",
+                    settings.remove("controller.quorum.voters").replaceAll("[0-9]@", ""));
+        }
+        nodes.start(
+                all,
+                "--initial-controllers",
+                VOTERS.stream()
+                        .map(id -> id + "@" + nodes.address(id) + ":" + Uuid.randomUuid())
+                        .collect(Collectors.joining(",")));
+        Map<String, String> replaced = all.get(2);
+        untilDone("in-sync", 2, "--config", nodes.file(replaced).toString());
+
+        nodes.stop(2);
+        replaced.put("log.dirs", folder.resolve("new-disk").toString());
+        nodes.start(List.of(replaced), "--no-initial-controllers");
+        untilDone("in-sync", 0, "--config", nodes.file(all.get(0)).toString());
+
+        assertThat(run("in-sync", 2, "--config", nodes.file(replaced).toString()))
+                .isEqualTo("not yet in the quorum: its voters include the previous disk of 2\nexit code 1");
+    }
+
     private void start(String metadataVersion, Map<String, String> more) throws IOException {
         List<Map<String, String>> all = VOTERS.stream().map(nodes::settings).toList();
         all.forEach(settings -> settings.putAll(more));
@@ -109,7 +136,7 @@ class OldControllersTest {
 
     private void awaitReady() throws IOException, InterruptedException {
         for (int id : VOTERS) {
-            untilDone("in-sync", id);
+            untilDone("in-sync", id, "--config", nodes.file(nodes.settings(id)).toString());
             untilDone("whole", id);
         }
     }
