@@ -16,6 +16,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -57,6 +58,12 @@ final class Caveats {
         }
         if (!isInPlace()) {
             editedVersions();
+            if (!output.withChart()) {
+                switchedOff("chart", ClusterFolder::chart);
+            }
+            if (!output.withManifests()) {
+                switchedOff("manifests", ClusterFolder::manifests);
+            }
         }
         addedFiles();
         return findings.others();
@@ -120,7 +127,15 @@ final class Caveats {
                 baseline.source().directory().resolve(rendering.definition().folder());
         for (String version : OutputFolder.clustersIn(versions)) {
             ClusterFolder now = new ClusterFolder(target.path().resolveSibling(version));
-            if (!now.equals(target) && now.exists()) {
+            if (now.equals(target)) {
+                continue;
+            }
+            if (!now.exists()) {
+                findings.note(
+                        Effect.NONE,
+                        output.project().command().name(now.path())
+                                + " is deleted. Check that no GitOps tool still follows that folder, or the tool can delete the cluster.");
+            } else {
                 List<String> changed = Baseline.differing(
                         new ClusterFolder(versions.resolve(version)).appliedFiles(), now.appliedFiles());
                 if (!changed.isEmpty()) {
@@ -130,6 +145,27 @@ final class Caveats {
                                     + ". A cluster that runs from that version changes too. Review the diff.");
                 }
             }
+        }
+    }
+
+    /** A cluster can run from the manifests or the chart although this run does not generate them. */
+    private void switchedOff(String option, Function<ClusterFolder, OutputFolder> part) {
+        ClusterFolder old = baseline.source().target(rendering.definition().folder());
+        if (!baseline.folders().contains(old)) {
+            return;
+        }
+        SortedMap<String, String> before = part.apply(old).committed();
+        OutputFolder now = part.apply(target);
+        SortedMap<String, String> after = now.committed();
+        List<String> changed = Baseline.differing(before, after).stream()
+                .filter(file -> !file.endsWith(".md"))
+                .toList();
+        if (!before.isEmpty() && !changed.isEmpty()) {
+            boolean isByHand = after.isEmpty() || !Collections.disjoint(changed, now.editedFiles());
+            findings.note(
+                    isByHand ? Effect.ONE_WAY : Effect.NONE,
+                    "With kafka-k8s." + option + "=false, the plan cannot judge these changed or deleted files in "
+                            + name(target) + "/" + option + ": " + some(changed) + ". Review the diff.");
         }
     }
 

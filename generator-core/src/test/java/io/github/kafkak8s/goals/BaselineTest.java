@@ -181,6 +181,34 @@ class BaselineTest {
     }
 
     @Test
+    void aDeletedOlderVersionIsNamed() throws IOException {
+        release("1.0.0", SHOP);
+        release("1.1.0", SHOP);
+        project.commit();
+        Files.move(project.deployed("shop/1.0.0"), project.folder.resolve("trash"));
+
+        assertThat(project.plan(SHOP, "HEAD")).contains("no known effect", "deploy/shop/1.0.0 is deleted");
+    }
+
+    @Test
+    void aChangeOfTheOutputThatIsSwitchedOffIsNamed() throws IOException {
+        project.withChart = true;
+        project.generate(SHOP);
+        project.commit();
+        project.withChart = false;
+        assertThat(project.plan(SHOP, "HEAD")).contains(NOTHING);
+
+        Path trash = Files.move(project.deployed("shop/chart"), project.folder.resolve("trash"));
+        assertThat(project.plan(SHOP, "HEAD")).contains("(Shop): one-way", "kafka-k8s.chart=false", "Chart.yaml");
+
+        Files.move(trash, project.deployed("shop/chart"));
+        Files.move(project.deployed("shop/manifests"), trash);
+        project.withChart = true;
+        project.withManifests = false;
+        assertThat(project.plan(SHOP, "HEAD")).contains("(Shop): one-way", "kafka-k8s.manifests=false");
+    }
+
+    @Test
     void editedAndAddedManifestsAreOneWayInAPullRequest() throws IOException {
         project.generate(SHOP);
         project.commit();
