@@ -26,12 +26,15 @@ final class SourceTopics {
         exists = copies.containsKey(TOPIC);
         Progress progress = new Progress(target, copies);
         recorded = progress.latest(TOPIC);
-        progress.copied().keySet().forEach(partition -> copied.add(partition.topic()));
         old.forEach((name, topic) -> {
             if (!Uuid.ZERO_UUID.equals(topic.topicId())) {
                 current.put(name, topic.topicId().toString());
             }
         });
+        // Reading all offsets is slow, and they matter only if an id has changed.
+        if (!current.entrySet().containsAll(recorded.entrySet())) {
+            progress.copied().keySet().forEach(partition -> copied.add(partition.topic()));
+        }
     }
 
     /** Whether stored offsets would apply to a cluster that has none of the recorded topics. ACLs that only hide topics do not count. */

@@ -11,38 +11,43 @@ import org.apache.kafka.common.errors.AuthorizationException;
 /** Collects and prints the changes of a run, and the problems that the user has to solve. */
 public final class Report {
     private final PrintStream out;
-    private final boolean verify;
     private final Set<String> problems = new TreeSet<>();
     private int changes;
-    private boolean readsBack;
+    private Mode mode;
+
+    private enum Mode {
+        APPLY,
+        VERIFY,
+        READ_BACK
+    }
 
     Report(PrintStream out, boolean verify) {
         this.out = out;
-        this.verify = verify;
+        this.mode = verify ? Mode.VERIFY : Mode.APPLY;
     }
 
     /** Whether this run only reports differences, and must change nothing. */
     boolean isReadOnly() {
-        return verify || readsBack;
+        return mode != Mode.APPLY;
     }
 
     /** Starts a comparison after the changes of this run, and forgets the last comparison. Each difference is now a problem. */
     synchronized void startReadingBack() {
-        readsBack = true;
+        mode = Mode.READ_BACK;
         problems.clear();
     }
 
     /** Whether this run waits for Secrets, and repeats requests that a restarting broker has missed. */
     boolean waits() {
-        return !verify;
+        return mode != Mode.VERIFY;
     }
 
     boolean readsBack() {
-        return readsBack;
+        return mode == Mode.READ_BACK;
     }
 
     synchronized boolean hasWritten() {
-        return !verify && changes > 0;
+        return mode != Mode.VERIFY && changes > 0;
     }
 
     synchronized boolean hasProblems() {
@@ -54,13 +59,13 @@ public final class Report {
     }
 
     public synchronized void change(String change) {
-        if (readsBack) {
+        if (readsBack()) {
             problem("this change is still missing after the Job's run: " + change
                     + ". Check whether a client or another Job undoes it, then run this Job again");
             return;
         }
         changes++;
-        say((verify ? "would change: " : "") + change);
+        say((mode == Mode.VERIFY ? "would change: " : "") + change);
     }
 
     public synchronized void problem(String sentence) {
@@ -88,12 +93,13 @@ public final class Report {
      */
     synchronized int end(String done) {
         problems.forEach(problem -> say("problem: " + problem));
-        if (verify && changes > 0) {
+        boolean differs = mode == Mode.VERIFY && changes > 0;
+        if (differs) {
             say(count(changes, "difference") + " between Kafka and its description");
         } else if (problems.isEmpty()) {
             say("done: " + done + " are as described, " + count(changes, "change"));
         }
-        return problems.isEmpty() && !(verify && changes > 0) ? 0 : 1;
+        return problems.isEmpty() && !differs ? 0 : 1;
     }
 
     public static String count(int number, String noun) {

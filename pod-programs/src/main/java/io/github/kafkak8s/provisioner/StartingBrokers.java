@@ -39,6 +39,7 @@ final class StartingBrokers {
         long start = System.nanoTime();
         String last = "";
         while (true) {
+            long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - start);
             int found = 0;
             int enough = described;
             String state;
@@ -46,7 +47,7 @@ final class StartingBrokers {
                 found = Answers.get(admin.describeCluster(new DescribeClusterOptions().timeoutMs(REQUEST_MILLIS))
                                 .nodes())
                         .size();
-                if (found < described) {
+                if (found < described && seconds >= patienceSeconds) {
                     enough = needed.applyAsInt(admin);
                 }
                 state = found + " of " + Report.count(described, "broker") + " registered";
@@ -56,8 +57,7 @@ final class StartingBrokers {
                 }
                 state = "no broker answers";
             }
-            long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - start);
-            if (found >= described || (found >= enough && seconds >= patienceSeconds)) {
+            if (found >= enough) {
                 return;
             }
             if (seconds >= (long) MORE_PATIENCE * patienceSeconds) {
