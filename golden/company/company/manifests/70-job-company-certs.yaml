@@ -1,7 +1,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: company-certs-532fa28b
+  name: company-certs-d33d1d8b
   namespace: kafka
   annotations:
     argocd.argoproj.io/compare-options: IgnoreExtraneous

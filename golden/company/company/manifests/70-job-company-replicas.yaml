@@ -1,7 +1,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: company-replicas-5dd6d2da
+  name: company-replicas-a4cbf7d8
   namespace: kafka
   labels:
     app.kubernetes.io/component: topics

@@ -1,7 +1,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: company-topics-0b3c1333
+  name: company-topics-018a7395
   namespace: kafka
   annotations:
     argocd.argoproj.io/compare-options: IgnoreExtraneous

@@ -1,7 +1,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: kafka-topics-4bced88b
+  name: kafka-topics-117ea7a3
   namespace: kafka
   annotations:
     argocd.argoproj.io/compare-options: IgnoreExtraneous

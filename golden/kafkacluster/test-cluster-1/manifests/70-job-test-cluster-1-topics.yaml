@@ -1,7 +1,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: test-cluster-1-topics-7290e025
+  name: test-cluster-1-topics-af5a01ff
   namespace: default
   annotations:
     argocd.argoproj.io/compare-options: IgnoreExtraneous

@@ -1,7 +1,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: observed-topics-a1caccb2
+  name: observed-topics-6505d698
   namespace: kafka
   annotations:
     argocd.argoproj.io/compare-options: IgnoreExtraneous

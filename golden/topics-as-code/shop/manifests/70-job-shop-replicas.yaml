@@ -1,7 +1,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: shop-replicas-859bd399
+  name: shop-replicas-abb4cd78
   namespace: shop
   labels:
     app.kubernetes.io/component: topics

@@ -1,7 +1,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: shop-topics-c991c448
+  name: shop-topics-ee065bd8
   namespace: shop
   annotations:
     argocd.argoproj.io/compare-options: IgnoreExtraneous

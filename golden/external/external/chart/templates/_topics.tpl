@@ -79,7 +79,7 @@
 
 {{- define "kafka-k8s.external.job" -}}
 {{- with first . }}
-{{- include "kafka-k8s.external.fullname" . }}-{{ last $ }}-{{ printf "%s %s %d 757097475d89" (toJson .Values) .Chart.Version .Release.Revision | sha256sum | trunc 8 }}
+{{- include "kafka-k8s.external.fullname" . }}-{{ last $ }}-{{ printf "%s %s %d 2bb7de099b97" (toJson .Values) .Chart.Version .Release.Revision | sha256sum | trunc 8 }}
 {{- end }}
 {{- end }}
 

@@ -79,7 +79,7 @@
 
 {{- define "kafka-k8s.payments.job" -}}
 {{- with first . }}
-{{- include "kafka-k8s.payments.fullname" . }}-{{ last $ }}-{{ printf "%s %s %d 004ec5b3d707" (toJson .Values) .Chart.Version .Release.Revision | sha256sum | trunc 8 }}
+{{- include "kafka-k8s.payments.fullname" . }}-{{ last $ }}-{{ printf "%s %s %d a3cbb7e0283c" (toJson .Values) .Chart.Version .Release.Revision | sha256sum | trunc 8 }}
 {{- end }}
 {{- end }}
 

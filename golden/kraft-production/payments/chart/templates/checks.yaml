@@ -1,7 +1,7 @@
 {{ include "kafka-k8s.payments.values" . -}}
 {{- /* Renders nothing, but stops Helm with all problems. */}}
-{{- define "kafka-k8s.payments.digest" }}8b1e386c89ee{{ end }}
-{{- if ne (include "kafka-k8s.payments.digest" .) "8b1e386c89ee" }}
+{{- define "kafka-k8s.payments.digest" }}4ee5c195ffaa{{ end }}
+{{- if ne (include "kafka-k8s.payments.digest" .) "4ee5c195ffaa" }}
 {{- fail "1 problem(s)\n  chart payments: the umbrella chart contains a different chart with the same name, and Helm would mix up their templates. Rename one of the two descriptions. To keep the name of a running cluster, set fullnameOverride." }}
 {{- end }}
 {{- $problems := print (include "kafka-k8s.payments.problems" .) (include "kafka-k8s.payments.objectProblems" .) | replace "\r" "" | splitList "\n" | compact | concat .foreignProblems }}

@@ -300,7 +300,7 @@ if [ -f /run/kafka/in-sync ]; then
   exit 1
 fi
 answers localhost || { echo "Kafka does not answer yet"; exit 1; }
-if ! answer=$(timeout 50 /opt/kafka/bin/kafka-run-class.sh io.github.kafkak8s.node.NodeTool in-sync --bootstrap-controller "$host:9093" --id "$id" --peers "$(peers)" 2>&1); then
+if ! answer=$(timeout 50 /opt/kafka/bin/kafka-run-class.sh io.github.kafkak8s.node.NodeTool in-sync --bootstrap-controller "$host:9093" --id "$id" --peers "$(peers)" --config /run/kafka/server.properties 2>&1); then
   answer=$(echo "$answer" | sed '/^Picked up /d')
   echo "${answer:-Kafka does not answer within 50 seconds}" | head -n 3
   exit 1

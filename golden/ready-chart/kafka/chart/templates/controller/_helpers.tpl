@@ -434,9 +434,9 @@ if [ -f /run/kafka/in-sync ]; then
 fi
 answers localhost || { echo "Kafka does not answer yet"; exit 1; }
 {{- if .Values.tls.enabled }}
-if ! answer=$(timeout 50 /opt/kafka/bin/kafka-run-class.sh io.github.kafkak8s.node.NodeTool in-sync --bootstrap-controller "$host:9193" --command-config /etc/kafka-k8s/admin.properties --id "$id" --peers "$(peers)" 2>&1); then
+if ! answer=$(timeout 50 /opt/kafka/bin/kafka-run-class.sh io.github.kafkak8s.node.NodeTool in-sync --bootstrap-controller "$host:9193" --command-config /etc/kafka-k8s/admin.properties --id "$id" --peers "$(peers)" --config /run/kafka/server.properties 2>&1); then
 {{- else }}
-if ! answer=$(timeout 50 /opt/kafka/bin/kafka-run-class.sh io.github.kafkak8s.node.NodeTool in-sync --bootstrap-controller "$host:9093" --id "$id" --peers "$(peers)" 2>&1); then
+if ! answer=$(timeout 50 /opt/kafka/bin/kafka-run-class.sh io.github.kafkak8s.node.NodeTool in-sync --bootstrap-controller "$host:9093" --id "$id" --peers "$(peers)" --config /run/kafka/server.properties 2>&1); then
 {{- end }}
   answer=$(echo "$answer" | sed '/^Picked up /d')
   echo "${answer:-Kafka does not answer within 50 seconds}" | head -n 3
