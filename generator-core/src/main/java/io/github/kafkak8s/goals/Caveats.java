@@ -134,7 +134,7 @@ final class Caveats {
                 findings.note(
                         Effect.NONE,
                         output.project().command().name(now.path())
-                                + " is deleted. Check that no GitOps tool still follows that folder, or the tool can delete the cluster.");
+                                + " existed before, and is missing. Check that no GitOps tool still follows that folder, or the tool can delete the cluster.");
             } else {
                 List<String> changed = Baseline.differing(
                         new ClusterFolder(versions.resolve(version)).appliedFiles(), now.appliedFiles());
@@ -150,10 +150,13 @@ final class Caveats {
 
     /** A cluster can run from the manifests or the chart although this run does not generate them. */
     private void switchedOff(String option, Function<ClusterFolder, OutputFolder> part) {
-        ClusterFolder old = baseline.source().target(rendering.definition().folder());
-        if (!baseline.folders().contains(old)) {
+        if (baseline.folders().isEmpty()) {
             return;
         }
+        // A new version, or a moved folder, has no earlier files at its own path.
+        ClusterFolder old = baseline.isOfOutputFolder()
+                ? baseline.source().target(rendering.definition().folder())
+                : baseline.folders().get(0);
         SortedMap<String, String> before = part.apply(old).committed();
         OutputFolder now = part.apply(target);
         SortedMap<String, String> after = now.committed();
@@ -164,7 +167,7 @@ final class Caveats {
             boolean isByHand = after.isEmpty() || !Collections.disjoint(changed, now.editedFiles());
             findings.note(
                     isByHand ? Effect.ONE_WAY : Effect.NONE,
-                    "With kafka-k8s." + option + "=false, the plan cannot judge these changed or deleted files in "
+                    "With kafka-k8s." + option + "=false, the plan cannot judge these changed or missing files in "
                             + name(target) + "/" + option + ": " + some(changed) + ". Review the diff.");
         }
     }

@@ -187,7 +187,8 @@ class BaselineTest {
         project.commit();
         Files.move(project.deployed("shop/1.0.0"), project.folder.resolve("trash"));
 
-        assertThat(project.plan(SHOP, "HEAD")).contains("no known effect", "deploy/shop/1.0.0 is deleted");
+        assertThat(project.plan(SHOP, "HEAD"))
+                .contains("no known effect", "deploy/shop/1.0.0 existed before, and is missing");
     }
 
     @Test
@@ -197,6 +198,15 @@ class BaselineTest {
         project.commit();
         project.withChart = false;
         assertThat(project.plan(SHOP, "HEAD")).contains(NOTHING);
+
+        Workspace old = new Workspace(project.folder.resolve("old"));
+        old.generate(SHOP);
+        new OutputFolder(old.deployed("shop/chart"))
+                .write(SHOP, new TreeMap<>(Map.of("Chart.yaml", "name: shop")), false);
+        assertThat(project.plan(SHOP, "old/deploy/shop")).contains("no known effect", "kafka-k8s.chart=false");
+
+        project.edit("shop/chart", "apiVersion: v2", "apiVersion: v1");
+        assertThat(project.plan(SHOP, "HEAD")).contains("(Shop): one-way", "deploy/shop/chart: Chart.yaml.");
 
         Path trash = Files.move(project.deployed("shop/chart"), project.folder.resolve("trash"));
         assertThat(project.plan(SHOP, "HEAD")).contains("(Shop): one-way", "kafka-k8s.chart=false", "Chart.yaml");
