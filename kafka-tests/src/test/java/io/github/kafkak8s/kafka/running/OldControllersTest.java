@@ -1,15 +1,22 @@
 package io.github.kafkak8s.kafka.running;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
+import java.util.Set;
 import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.RaftVoterEndpoint;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.errors.DuplicateVoterException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -114,7 +121,7 @@ class OldControllersTest {
                 all,
                 "--initial-controllers",
                 VOTERS.stream()
-                        .map(id -> id + "@" + nodes.address(id) + ":" + Uuid.randomUuid())
+                        .map(id -> id + "@" + nodes.address(id) + ":" + firstDisk(id))
                         .collect(Collectors.joining(",")));
         Map<String, String> replaced = all.get(2);
         untilDone("in-sync", 2, "--config", nodes.file(replaced).toString());
@@ -126,6 +133,24 @@ class OldControllersTest {
 
         assertThat(run("in-sync", 2, "--config", nodes.file(replaced).toString()))
                 .isEqualTo("not yet in the quorum: its voters include the previous disk of 2\nexit code 1");
+
+        try (Admin admin = Admin.create(Map.of("bootstrap.controllers", nodes.address(0)))) {
+            Properties disk = new Properties();
+            disk.load(new StringReader(Files.readString(folder.resolve("new-disk/meta.properties"))));
+            Uuid newDisk = Uuid.fromString(disk.getProperty("directory.id"));
+            Set<RaftVoterEndpoint> endpoints = Set.of(new RaftVoterEndpoint(
+                    "CONTROLLER", "localhost", Integer.parseInt(nodes.address(2).replace("localhost:", ""))));
+            assertThatThrownBy(() ->
+                            admin.addRaftVoter(2, newDisk, endpoints).all().get())
+                    .hasCauseInstanceOf(DuplicateVoterException.class);
+            admin.removeRaftVoter(2, firstDisk(2)).all().get();
+            admin.addRaftVoter(2, newDisk, endpoints).all().get();
+        }
+        untilDone("in-sync", 2, "--config", nodes.file(replaced).toString());
+    }
+
+    private static Uuid firstDisk(int id) {
+        return new Uuid(1, id);
     }
 
     private void start(String metadataVersion, Map<String, String> more) throws IOException {
