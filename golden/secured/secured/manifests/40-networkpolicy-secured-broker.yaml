@@ -35,6 +35,9 @@ spec:
     - namespaceSelector:
         matchLabels:
           kubernetes.io/metadata.name: batch
+    - namespaceSelector:
+        matchLabels:
+          team: reports
     ports:
     - port: jobs
       protocol: TCP

@@ -69,6 +69,9 @@ class LostClientsTest {
                         + " NetworkPeer.namespace(\"a\"), NetworkPeer.ownNamespace().podLabel(\"app\", \"x\"))).");
         assertThat(refusal(to(NetworkPeer.cidr("10.0.0.0/8")), to(NetworkPeer.cidr("10.1.0.0/16"))))
                 .contains("Clients with addresses in 10.0.0.0/8 would be cut off");
+        assertThat(refusal(
+                        to(NetworkPeer.anyNamespace().namespaceLabel("team", "shop")), to(NetworkPeer.namespace("b"))))
+                .endsWith("NetworkPeer.anyNamespace().namespaceLabel(\"team\", \"shop\"))).");
     }
 
     @Test

@@ -32,6 +32,9 @@ public final class SecuredKafka implements KafkaClusterDefinition {
                 .security(s -> s.certificates(Certificates.issuedBy("kafka-ca")).superUsers("CN=ops"))
                 .listeners(
                         Listener.scram("client", 9092),
-                        Listener.mutualTls("jobs", 9095).peers(NetworkPeer.namespace("batch")));
+                        Listener.mutualTls("jobs", 9095)
+                                .peers(
+                                        NetworkPeer.namespace("batch"),
+                                        NetworkPeer.anyNamespace().namespaceLabel("team", "reports")));
     }
 }

@@ -69,6 +69,18 @@ public record NetworkPeer(
         return Copy.with(this, NetworkPeer::podLabels, Copy.plus("networkPeer.podLabel", podLabels, label, value));
     }
 
+    /**
+     * Narrows the selection to namespaces that also have this label. Start with {@link #anyNamespace()}, as in
+     * {@code anyNamespace().namespaceLabel("team", "shop")}. You cannot use this option with an IP range.
+     *
+     * <p>Caution: after {@link #ownNamespace()} or {@link #pods}, the label replaces the restriction to the Kafka cluster's namespace.
+     */
+    public NetworkPeer namespaceLabel(String label, String value) {
+        SortedMap<String, String> labels = namespaceLabels.orElseGet(Collections::emptySortedMap);
+        return Copy.withPresent(
+                this, NetworkPeer::namespaceLabels, Copy.plus("networkPeer.namespaceLabel", labels, label, value));
+    }
+
     private static NetworkPeer inNamespaces(SortedMap<String, String> labels) {
         return Copy.withPresent(ownNamespace(), NetworkPeer::namespaceLabels, labels);
     }

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Who may connect: one entry of {@code from} in a NetworkPolicy. Two entries are equal if they admit the same clients.
@@ -97,23 +98,27 @@ record Peer(String cidr, Set<String> exceptions, Set<String> namespaces, Set<Str
 
     /** How a description of a cluster in a namespace says it; empty if it cannot. */
     Optional<String> java(String own) {
-        String source = !cidr.isEmpty()
-                ? "NetworkPeer.cidr(\"" + cidr + "\")"
-                : namespaces.isEmpty()
-                        ? "NetworkPeer.anyNamespace()"
-                        : namespaces.equals(namespace(own).namespaces)
-                                ? "NetworkPeer.ownNamespace()"
-                                : "NetworkPeer.namespace(\""
-                                        + String.join("", namespaces).replace(NAMESPACE, "") + "\")";
         boolean isKnown = exceptions.isEmpty()
-                && (namespaces.isEmpty() || (namespaces.size() == 1 && isOneNamespace()))
-                && pods.stream().allMatch(label -> label.matches("[^ =]+=.*"));
-        return isKnown
-                ? Optional.of(source
-                        + pods.stream()
-                                .map(label -> ".podLabel(\"" + label.replaceFirst("=", "\", \"") + "\")")
-                                .collect(Collectors.joining()))
-                : Optional.empty();
+                && Stream.concat(namespaces.stream(), pods.stream()).allMatch(label -> label.matches("[^ =]+=.*"));
+        return isKnown ? Optional.of(factory(own) + calls("podLabel", pods)) : Optional.empty();
+    }
+
+    private String factory(String own) {
+        if (!cidr.isEmpty()) {
+            return "NetworkPeer.cidr(\"" + cidr + "\")";
+        }
+        if (namespaces.equals(namespace(own).namespaces)) {
+            return "NetworkPeer.ownNamespace()";
+        }
+        return namespaces.size() == 1 && isOneNamespace()
+                ? "NetworkPeer.namespace(\"" + String.join("", namespaces).replace(NAMESPACE, "") + "\")"
+                : "NetworkPeer.anyNamespace()" + calls("namespaceLabel", namespaces);
+    }
+
+    private static String calls(String method, Set<String> labels) {
+        return labels.stream()
+                .map(label -> "." + method + "(\"" + label.replaceFirst("=", "\", \"") + "\")")
+                .collect(Collectors.joining());
     }
 
     /** In words, after "clients". */
