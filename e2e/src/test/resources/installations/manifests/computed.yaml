@@ -1,5 +1,6 @@
 # A StatefulSet whose manifests mislead. Nothing reads its retention variables, its start script looks up the rack in the ConfigMap "zones",
 # and the quorum uses the pods' names in a Service with a cluster IP. The users are in a JAAS file of the Secret "logins".
+# The NetworkPolicy has the name of the generated policy.
 apiVersion: v1
 kind: ConfigMap
 metadata: {name: mine}
@@ -23,6 +24,18 @@ apiVersion: v1
 kind: Service
 metadata: {name: mine}
 spec: {publishNotReadyAddresses: true, selector: {app: mine}, ports: [{name: clients, port: 9092}]}
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata: {name: mine}
+spec:
+  podSelector: {matchLabels: {app: mine}}
+  ingress:
+  - from: [{podSelector: {matchLabels: {app: mine}}}]
+  - ports: [{port: 9092}]
+    from:
+    - namespaceSelector: {matchLabels: {pod-security.kubernetes.io/enforce: restricted}}
+      podSelector: {matchExpressions: [{key: app.kubernetes.io/instance, operator: In, values: [application, reports]}]}
 ---
 apiVersion: apps/v1
 kind: StatefulSet

@@ -19,6 +19,7 @@ class CollectedIT extends HandWrittenLife {
     private static final Pattern SETTING = Pattern.compile("\\s*([a-z][^=]*)=(.*) sensitive=false .*");
 
     private Map<String, String> before;
+    private KafkaClient stranger;
 
     CollectedIT() {
         super("computed", 3);
@@ -41,6 +42,8 @@ class CollectedIT extends HandWrittenLife {
                 "kafka-configs",
                 "--alter --entity-type brokers --entity-default --add-config log.retention.ms=2592000000");
         before = settings();
+        stranger = KafkaClient.startWith("docker.io/apache/kafka:4.4.0", new KafkaPods(namespace, "stranger"));
+        assertOnlyTheApplicationConnects();
 
         project = ImportedProject.collected(folder, namespace);
         project.render("deploy", project.cluster());
@@ -75,6 +78,7 @@ class CollectedIT extends HandWrittenLife {
                 .noneMatch(key -> key.endsWith("broker.rack"))
                 .allSatisfy(key -> assertThat(project.page()).contains("| mine | `" + key.substring(2) + "` |"));
         assertThat(clusterIp()).isEqualTo("None");
+        assertOnlyTheApplicationConnects();
     }
 
     @Test
@@ -85,6 +89,16 @@ class CollectedIT extends HandWrittenLife {
 
         assertThat(settings()).isEqualTo(before);
         assertThat(clusterIp()).isNotEqualTo("None");
+        assertOnlyTheApplicationConnects();
+    }
+
+    private void assertOnlyTheApplicationConnects() {
+        String probe = "for pod in 0 1 2; do if timeout 5 bash -c \": </dev/tcp/mine-$pod.mine/9092\" 2>/dev/null;"
+                + " then echo $pod; fi; done";
+        assertThat(client.run(probe).lines()).containsExactly("0", "1", "2");
+        assertThat(stranger.run(probe))
+                .as("the brokers that another pod reaches")
+                .isBlank();
     }
 
     private String clusterIp() {

@@ -207,7 +207,8 @@ public final class NetworkPolicies {
                 .map(controllers -> pods(Labels.selector(controllers)));
     }
 
-    static NetworkPeer pods(Map<String, String> labels) {
+    /** Selects the pods with these labels in the cluster's namespace. */
+    public static NetworkPeer pods(Map<String, String> labels) {
         return new NetworkPeer(Optional.empty(), Optional.empty(), new TreeMap<>(labels));
     }
 

@@ -53,7 +53,7 @@ class CollectScriptTest {
     }
 
     private void objects(String container, String more) throws IOException {
-        pod.objects("""
+        pod.objects("objects.json", """
                 apiVersion: apps/v1
                 kind: StatefulSet
                 metadata: {name: orders, namespace: shop, annotations: {note: HUSH}}
@@ -267,6 +267,18 @@ class CollectScriptTest {
         pod.write("server.properties", SETTINGS + "num.network.threads=9\n");
 
         assertThat(collect().source()).doesNotContain("num.network.threads");
+    }
+
+    @Test
+    void networkPoliciesAreCollected() throws IOException, InterruptedException {
+        pod.objects(
+                "policies.json",
+                OldPoliciesTest.policy("all", "podSelector: {}, ingress: [{from: [{namespaceSelector: {}}]}]"));
+        assertThat(collect().source()).contains(".peers(NetworkPeer.anyNamespace())");
+
+        Files.delete(pod.root().resolve("policies.json"));
+        assertThat(collect().run().page()).contains("The input contains no NetworkPolicy.");
+        assertThat(pod.read("messages")).contains("Could not read the NetworkPolicies");
     }
 
     @Test

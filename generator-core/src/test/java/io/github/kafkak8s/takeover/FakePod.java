@@ -33,6 +33,7 @@ record FakePod(Path root) {
                 echo "$1 $2" >>'~/calls'
                 case "$1 $2" in
                   'get statefulset,'*) cat '~/objects.json' ;;
+                  'get networkpolicy.networking.k8s.io') cat '~/policies.json' ;;
                   'get pods') echo 'orders-0|Running|10.1.0.7|node1|StatefulSet/orders|sidecar kafka|~/data|any' ;;
                   'get node') printf zone-1 ;;
                   'version -o') printf '"clientVersion": {\\n"minor": "33"\\n"serverVersion": {\\n"minor": "35+"\\n' ;;
@@ -51,6 +52,7 @@ record FakePod(Path root) {
         pod.write("cgroup/memory.max", "1073741824\n");
         pod.write("cgroup/memory.stat", "anon 500000000\nfile 570000000\n");
         pod.write("data/log/meta.properties", "#\ncluster.id=q1Sh0cZfTQ6hXw7bN2kLpA\nnode.id=0");
+        pod.objects("policies.json", "");
         return pod;
     }
 
@@ -73,7 +75,7 @@ record FakePod(Path root) {
     }
 
     /** Saves the objects as kubectl prints JSON. */
-    void objects(String yaml) throws IOException {
+    void objects(String file, String yaml) throws IOException {
         Map<String, Object> list = new LinkedHashMap<>();
         list.put("apiVersion", "v1");
         list.put("items", Yaml.readAll(yaml));
@@ -83,7 +85,7 @@ record FakePod(Path root) {
                         Separators.createDefaultInstance().withObjectFieldValueSpacing(Separators.Spacing.AFTER))
                 .withObjectIndenter(indenter)
                 .withArrayIndenter(indenter);
-        write("objects.json", new ObjectMapper().writer(printer).writeValueAsString(list));
+        write(file, new ObjectMapper().writer(printer).writeValueAsString(list));
     }
 
     /** The output of the script. Its messages are in the file {@code messages}. */

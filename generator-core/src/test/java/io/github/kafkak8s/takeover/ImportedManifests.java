@@ -1,5 +1,7 @@
 package io.github.kafkak8s.takeover;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.github.kafkak8s.Generator;
 import io.github.kafkak8s.yaml.Yaml;
 import java.io.IOException;
@@ -38,6 +40,21 @@ record ImportedManifests(List<Map<?, ?>> objects) {
                         .flatMap(rule -> ((List<?>) at(rule, "ports")).stream())
                         .map(port -> at(port, "port").toString())
                         .toList();
+    }
+
+    /** The peers of the only rule for a port, which the rule names by its number or its name. Empty if every peer may connect. */
+    List<Map<?, ?>> peers(String statefulSet, String... port) {
+        List<?> rules = ((List<?>) at(object("NetworkPolicy", statefulSet), "spec", "ingress"))
+                .stream()
+                        .filter(rule -> ((List<?>) at(rule, "ports"))
+                                .stream()
+                                        .anyMatch(one -> List.of(port)
+                                                .contains(at(one, "port").toString())))
+                        .toList();
+        assertThat(rules).hasSize(1);
+        return at(rules.get(0), "from") instanceof List<?> from
+                ? from.stream().<Map<?, ?>>map(peer -> (Map<?, ?>) peer).toList()
+                : List.of();
     }
 
     String securityContext(String statefulSet, String key) {

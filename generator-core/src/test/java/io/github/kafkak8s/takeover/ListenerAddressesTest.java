@@ -26,7 +26,7 @@ class ListenerAddressesTest {
     @Test
     void theOnlyListenerOpensOnlyWithConsent() {
         assertThat(STATED.replace("PLAINTEXT://:", "PLAINTEXT://localhost:").refusal())
-                .contains("every pod")
+                .contains("open this port to other pods")
                 .endsWith("accept=listener:PLAINTEXT");
     }
 

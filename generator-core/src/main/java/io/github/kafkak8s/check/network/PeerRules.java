@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 /** Checks who may connect to a listener or a companion. */
 public final class PeerRules {
     /** The label that Kubernetes gives each namespace. */
-    private static final String NAMESPACE_LABEL = "kubernetes.io/metadata.name";
+    public static final String NAMESPACE_LABEL = "kubernetes.io/metadata.name";
 
     private static final Pattern PREFIX = Pattern.compile("0|[1-9][0-9]{0,2}");
 

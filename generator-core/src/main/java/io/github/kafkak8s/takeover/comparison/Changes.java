@@ -5,7 +5,7 @@ import java.util.List;
 /**
  * The differences between the old installation and the rendered description, for the page.
  *
- * @param ofPods a sentence for each port that closes, and for each user ID that may change
+ * @param ofPods a sentence for each listener, for each port that closes, and for each user ID that may change
  */
 public record Changes(List<Setting> settings, List<String> ofPods) {
     /**

@@ -3,6 +3,7 @@ package io.github.kafkak8s.takeover.comparison;
 import io.github.kafkak8s.takeover.input.Field;
 import io.github.kafkak8s.takeover.input.ImportProblems;
 import io.github.kafkak8s.takeover.input.KubernetesObjects;
+import io.github.kafkak8s.takeover.policy.OldPolicy;
 import io.github.kafkak8s.takeover.running.KafkaSet;
 import java.util.List;
 
@@ -15,10 +16,15 @@ final class OverwrittenObjects {
         rendering.objects().stream()
                 .flatMap(rendered ->
                         objects.find(rendered.getKind(), rendered.getMetadata().getName()).stream())
-                .filter(old -> !KubernetesObjects.isGenerated(old)
-                        && replaced.stream().noneMatch(set -> isHandedOver(old, set)))
+                .filter(old -> !KubernetesObjects.isGenerated(old) && !isHandedOver(old, replaced))
                 .forEach(old ->
                         findings.add("overwrite:" + old.name(), old.at("metadata", "name"), message(old, replaced)));
+    }
+
+    private static boolean isHandedOver(Field old, List<KafkaSet> replaced) {
+        return old.text("kind").equals(OldPolicy.KIND)
+                ? new OldPolicy(old).isOnlyFor(replaced)
+                : replaced.stream().anyMatch(set -> isHandedOver(old, set));
     }
 
     private static boolean isHandedOver(Field old, KafkaSet set) {

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.IntFunction;
 
-/** Compares the ports of the old pods with the rendered NetworkPolicy. The input has no policies, so each old port counts as open. */
+/** Finds the ports of the old pods that the rendered NetworkPolicy closes to clients, or opens to other pods. */
 final class PortComparison {
     private PortComparison() {}
 
@@ -33,7 +33,7 @@ final class PortComparison {
         });
         names.forEach((port, name) -> {
             Reach peers = reach.apply(port);
-            if (peers != Reach.ANYONE) {
+            if (peers != Reach.CLIENTS) {
                 closed.add("The port " + port + " (" + name + ") of " + set.name() + " closes"
                         + (peers == Reach.OWN_PODS ? " to all but the cluster's own pods." : "."));
             }
@@ -72,8 +72,8 @@ final class PortComparison {
             case OWN_PODS ->
                 "The new pods listen on all addresses, so only the NetworkPolicy protects this port."
                         + " Check that your network plugin enforces NetworkPolicies.";
-            case ANYONE ->
-                "The takeover would open this port to every pod. In the description, replace anyPeer() with peers(…).";
+            case CLIENTS ->
+                "The takeover would open this port to other pods. In the description, restrict the listener with peers(…).";
         };
         findings.add("listener:" + name, field, bound + consequence);
     }
@@ -83,7 +83,7 @@ final class PortComparison {
         Field field = OldSettings.of(set).field("listeners");
         boolean isPrivate =
                 !set.isBroker() || listeners.ofControllers().contains(name) || ClientListeners.isPrivate(set, name);
-        if (peers != Reach.ANYONE
+        if (peers != Reach.CLIENTS
                 && !isPrivate
                 && !findings.has("listener:" + name)
                 && !findings.has("login:" + name)) {

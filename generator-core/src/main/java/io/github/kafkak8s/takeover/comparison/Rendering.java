@@ -2,6 +2,7 @@ package io.github.kafkak8s.takeover.comparison;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.PodSecurityContext;
 import io.fabric8.kubernetes.api.model.PodSpec;
@@ -10,16 +11,19 @@ import io.fabric8.kubernetes.api.model.VolumeMount;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyIngressRule;
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyPeer;
 import io.github.kafkak8s.layout.Layout;
 import io.github.kafkak8s.layout.PodSet;
 import io.github.kafkak8s.model.KafkaCluster;
+import io.github.kafkak8s.model.listener.Listener;
 import io.github.kafkak8s.resources.ClusterResources;
 import io.github.kafkak8s.takeover.input.PropertiesFile;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The objects that {@code generate} writes for a valid description. All answers are read from these objects. */
@@ -76,17 +80,43 @@ public record Rendering(Layout layout, List<HasMetadata> objects) {
                 .orElse(mount.getName());
     }
 
-    /** Who can connect to a port after a takeover, whose NetworkPolicies list their ports by number. */
+    /** Who can connect to a port. */
     Reach reach(PodSet podSet, int port) {
-        List<NetworkPolicyIngressRule> rules =
-                object(NetworkPolicy.class, podSet.name()).getSpec().getIngress().stream()
-                        .filter(rule -> rule.getPorts().stream()
-                                .anyMatch(one -> Objects.equals(one.getPort().getIntVal(), port)))
-                        .toList();
+        List<NetworkPolicyIngressRule> rules = rules(podSet, port);
         if (rules.isEmpty()) {
             return Reach.NOBODY;
         }
-        return rules.stream().anyMatch(rule -> rule.getFrom().isEmpty()) ? Reach.ANYONE : Reach.OWN_PODS;
+        boolean isForClients = rules.stream().anyMatch(rule -> rule.getFrom().isEmpty())
+                || podSet.clientListeners().stream().anyMatch(listener -> listener.port() == port);
+        return isForClients ? Reach.CLIENTS : Reach.OWN_PODS;
+    }
+
+    /** The peers that may connect to a listener. Absent if every client may connect. */
+    Optional<Set<NetworkPolicyPeer>> clients(Listener listener) {
+        List<NetworkPolicyIngressRule> rules = rules(layout.brokers(), listener.port());
+        if (rules.stream().anyMatch(rule -> rule.getFrom().isEmpty())) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                rules.stream().flatMap(rule -> rule.getFrom().stream()).collect(Collectors.toSet()));
+    }
+
+    boolean hasPolicy(String name) {
+        return objects.stream()
+                .anyMatch(object -> object instanceof NetworkPolicy
+                        && object.getMetadata().getName().equals(name));
+    }
+
+    /** A rule names a port by its number, or by its name in the pod. */
+    private List<NetworkPolicyIngressRule> rules(PodSet podSet, int port) {
+        Set<IntOrString> names = pod(podSet).getContainers().stream()
+                .flatMap(container -> container.getPorts().stream())
+                .filter(one -> one.getContainerPort() == port)
+                .flatMap(one -> Stream.of(new IntOrString(one.getName()), new IntOrString(port)))
+                .collect(Collectors.toSet());
+        return object(NetworkPolicy.class, podSet.name()).getSpec().getIngress().stream()
+                .filter(rule -> rule.getPorts().stream().anyMatch(one -> names.contains(one.getPort())))
+                .toList();
     }
 
     private PodSpec pod(PodSet podSet) {
@@ -104,7 +134,7 @@ public record Rendering(Layout layout, List<HasMetadata> objects) {
 
     /** The peers that a NetworkPolicy admits to a port. */
     enum Reach {
-        ANYONE,
+        CLIENTS,
         OWN_PODS,
         NOBODY
     }

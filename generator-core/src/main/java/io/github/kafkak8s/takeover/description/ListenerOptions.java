@@ -41,9 +41,8 @@ record ListenerOptions(
         for (String name : inherited.clientListeners()) {
             OldListener old = OldListener.of(brokers, outside, name);
             listener(old)
-                    .flatMap(listener ->
-                            old.isOutside() ? outside(name, listener) : Optional.of(listener.call(Listener::anyPeer)))
-                    .ifPresent(clients::add);
+                    .flatMap(listener -> old.isOutside() ? outside(name, listener) : Optional.of(listener))
+                    .ifPresent(listener -> clients.add(PeerOptions.addTo(listener, old, cluster)));
             if (!old.isOutside() && listeners.isAdvertisedAsLocalhost(name)) {
                 findings.risk(
                         old.field(),
@@ -54,8 +53,8 @@ record ListenerOptions(
         listeners.withComputedPort().forEach(this::computed);
         if (clients.isEmpty()) {
             // Clients inside of Kubernetes have no other.
-            listener(OldListener.of(brokers, outside, listeners.betweenBrokers()))
-                    .ifPresent(listener -> clients.add(listener.call(Listener::anyPeer)));
+            OldListener old = OldListener.of(brokers, outside, listeners.betweenBrokers());
+            listener(old).ifPresent(listener -> clients.add(PeerOptions.addTo(listener, old, cluster)));
         }
         return clients;
     }

@@ -2,14 +2,17 @@ package io.github.kafkak8s.takeover.description;
 
 import io.github.kafkak8s.check.network.ListenerRules;
 import io.github.kafkak8s.takeover.input.Field;
+import io.github.kafkak8s.takeover.policy.OldPeers;
 import io.github.kafkak8s.takeover.running.ClientCertificates;
 import io.github.kafkak8s.takeover.running.ClusterDomain;
 import io.github.kafkak8s.takeover.running.KafkaListeners;
 import io.github.kafkak8s.takeover.running.KafkaSet;
 import io.github.kafkak8s.takeover.running.OutsideServices;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -21,6 +24,7 @@ import java.util.stream.Stream;
  * @param mechanisms of SASL; empty if clients do not log in that way
  * @param asksForCertificate whether clients log in with mutual TLS
  * @param address where clients inside Kubernetes start
+ * @param peers the clients that may connect, for each group of brokers
  */
 public record OldListener(
         Field field,
@@ -30,7 +34,8 @@ public record OldListener(
         List<String> mechanisms,
         boolean asksForCertificate,
         boolean isOutside,
-        String address) {
+        String address,
+        List<OldPeers> peers) {
     /** One of the brokers of a StatefulSet or Deployment. */
     public static OldListener of(KafkaSet brokers, OutsideServices outside, String name) {
         KafkaListeners listeners = brokers.listeners();
@@ -53,7 +58,15 @@ public record OldListener(
                 sasl ? listeners.mechanisms(name) : List.of(),
                 new ClientCertificates(brokers, name).areRequired(),
                 toEachPod || listeners.isAdvertisedOutside(name),
-                address(brokers, port, tls));
+                address(brokers, port, tls),
+                outside.sets().stream().map(set -> OldPeers.of(set, name, port)).toList());
+    }
+
+    /** The peers of each listener, by the listener's name in the description. */
+    public static Map<String, List<OldPeers>> peersByName(List<OldListener> listeners) {
+        Map<String, List<OldPeers>> peers = new HashMap<>();
+        listeners.forEach(listener -> peers.putIfAbsent(listener.describedName(), listener.peers()));
+        return peers;
     }
 
     /** With TLS, a pod's own name comes first: the certificate must contain it, but need not contain that of a Service. */

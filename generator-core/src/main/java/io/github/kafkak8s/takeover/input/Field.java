@@ -6,6 +6,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -117,6 +119,13 @@ public final class Field {
     /** What this field, or what is below these keys, has by key. */
     public Map<String, Field> entries(String... keys) {
         return at(keys).children();
+    }
+
+    /** The texts below these keys, such as labels. */
+    public SortedMap<String, String> texts(String... keys) {
+        SortedMap<String, String> texts = new TreeMap<>();
+        entries(keys).forEach((key, value) -> texts.put(key, value.text()));
+        return texts;
     }
 
     /** The items of this field, or of what is below these keys. */

@@ -18,7 +18,8 @@ import java.util.stream.Stream;
  */
 public final class KubernetesObjects {
     /** What prints all that an import reads of an installation without an operator, up to its namespace. */
-    public static final String EXPORT = "kubectl get statefulset,deployment,service,configmap,pvc -o yaml -n ";
+    public static final String EXPORT =
+            "kubectl get statefulset,deployment,service,configmap,pvc,networkpolicy -o yaml -n ";
 
     /** What to do about an input beyond the limits of size. */
     public static final String EXPORT_LESS =
@@ -53,6 +54,7 @@ public final class KubernetesObjects {
             Map.entry("Service", CORE),
             Map.entry("Deployment", APPS),
             Map.entry("StatefulSet", APPS),
+            Map.entry("NetworkPolicy", Pattern.compile("(networking\\.k8s\\.io|extensions)/.*")),
             Map.entry("Kafka", STRIMZI),
             Map.entry("KafkaNodePool", STRIMZI),
             Map.entry("KafkaTopic", STRIMZI),

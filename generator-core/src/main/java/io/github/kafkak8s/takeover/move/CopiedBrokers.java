@@ -63,7 +63,11 @@ public final class CopiedBrokers {
                 .map(KafkaSet::withDynamicSettings)
                 .map(OldSettings::of)
                 .toList();
-        return choices.describe(accepted, this::cluster, Comparison.ofMove(running.objects(), settings), "");
+        Comparison comparison = Comparison.ofMove(
+                running.objects(),
+                settings,
+                OldListener.peersByName(listeners(first.listeners().ofClients().stream())));
+        return choices.describe(accepted, this::cluster, comparison, "");
     }
 
     private JavaExpression<KafkaCluster> cluster(ImportProblems findings) {

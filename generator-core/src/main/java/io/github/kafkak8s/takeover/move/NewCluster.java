@@ -10,6 +10,7 @@ import io.github.kafkak8s.model.listener.Security;
 import io.github.kafkak8s.model.pod.Image;
 import io.github.kafkak8s.takeover.description.OldListener;
 import io.github.kafkak8s.takeover.description.PasswordOptions;
+import io.github.kafkak8s.takeover.description.PeerOptions;
 import io.github.kafkak8s.takeover.input.Field;
 import io.github.kafkak8s.takeover.input.ImportProblems;
 import io.github.kafkak8s.takeover.input.Outcome;
@@ -80,7 +81,7 @@ final class NewCluster {
                             ? JavaExpression.of(Listener::mutualTls, old.describedName(), port)
                             : JavaExpression.of(Listener::plaintext, old.describedName(), port);
             old.field().otherwise(Outcome.OURS, "the new cluster has a listener for the same clients");
-            clients.add(old.field().at("networkPolicyPeers").isPresent() ? listener : listener.call(Listener::anyPeer));
+            clients.add(PeerOptions.addTo(listener, old, cluster.value().name()));
         }
         JavaExpression<KafkaCluster> secured = listeners.stream().noneMatch(old -> old.hasLogin() || old.tls())
                         || onlyPlaintext(clients)

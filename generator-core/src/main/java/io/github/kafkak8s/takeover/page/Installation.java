@@ -8,6 +8,7 @@ import io.github.kafkak8s.model.listener.Access;
 import io.github.kafkak8s.takeover.input.Field;
 import io.github.kafkak8s.takeover.input.KubernetesObjects;
 import io.github.kafkak8s.takeover.input.Shell;
+import io.github.kafkak8s.takeover.policy.OldPolicy;
 import io.github.kafkak8s.takeover.running.KafkaSet;
 import io.github.kafkak8s.takeover.running.OutsideServices;
 import io.github.kafkak8s.yaml.Yaml;
@@ -44,7 +45,7 @@ public record Installation(
         return !release.isEmpty()
                 && release.equals(cluster.name())
                 && objects.all().stream()
-                        .filter(other -> release(other).equals(release))
+                        .filter(other -> release(other).equals(release) && !isPolicy(other))
                         .allMatch(other ->
                                 other.text("metadata", "labels", NAME).equals(name)
                                         && (!other.text("kind").equals("StatefulSet")
@@ -64,16 +65,22 @@ public record Installation(
         return object.text("metadata", "annotations", RELEASE);
     }
 
-    /** The StatefulSets, and the Services, ConfigMaps and claims that their pods use. */
+    private static boolean isPolicy(Field object) {
+        return object.text("kind").equals(OldPolicy.KIND);
+    }
+
+    /** The StatefulSets, and the Services, ConfigMaps, claims and NetworkPolicies that their pods use. */
     List<Field> own() {
         return own(sets);
     }
 
-    /** The given StatefulSets or Deployments of one namespace, and the Services, ConfigMaps and claims that their pods use. */
+    /** The given StatefulSets or Deployments of one namespace, and the Services, ConfigMaps, claims and NetworkPolicies that their pods use. */
     public static List<Field> own(List<KafkaSet> sets) {
         return sets.get(0).objects().all().stream()
                 .filter(KubernetesObjects::isRead)
-                .filter(object -> sets.stream().anyMatch(set -> uses(set, object)))
+                .filter(object -> isPolicy(object)
+                        ? !KubernetesObjects.isGenerated(object) && new OldPolicy(object).isOnlyFor(sets)
+                        : sets.stream().anyMatch(set -> uses(set, object)))
                 .toList();
     }
 
@@ -121,13 +128,6 @@ public record Installation(
                 .orElseThrow();
         Map<String, String> labels = new TreeMap<>(Labels.selector(same));
         labels.putAll(Labels.peers(same));
-        return labels;
-    }
-
-    /** The labels that a selector of the old objects requires. */
-    static Map<String, String> labels(Field selector) {
-        Map<String, String> labels = new TreeMap<>();
-        selector.entries().forEach((key, value) -> labels.put(key, value.text()));
         return labels;
     }
 

@@ -8,6 +8,7 @@ import io.github.kafkak8s.model.listener.Listener;
 import io.github.kafkak8s.model.listener.SecurityProtocol;
 import io.github.kafkak8s.takeover.description.Described;
 import io.github.kafkak8s.takeover.input.Shell;
+import io.github.kafkak8s.takeover.policy.OldPolicy;
 import io.github.kafkak8s.takeover.running.Installations.Found;
 import io.github.kafkak8s.takeover.running.Installations.Resource;
 import io.github.kafkak8s.takeover.running.Installations.Workloads;
@@ -42,6 +43,10 @@ public final class NewClusterPage {
                 .when("CAVEATS", !described.caveats().isEmpty())
                 .with("CAVEATS", SettingsSection.bullets(described.caveats().stream()))
                 .with("LISTENERS", addresses)
+                .with("POD_CHANGES", SettingsSection.bullets(described.changes().ofPods().stream()))
+                .when(
+                        "NO_POLICIES",
+                        old instanceof Workloads && OldPolicy.in(old.objects()).isEmpty())
                 .when("RECORDS_LOST_WITH_POD", losesRecordsWithPod(old))
                 .with("REPLICAS", layout.brokerCount() == 1 ? "one replica" : "up to three replicas")
                 .when("TLS", layout.hasCertificates())

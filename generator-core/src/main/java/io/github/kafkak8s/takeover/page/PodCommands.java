@@ -54,11 +54,11 @@ record PodCommands(Installation installation) {
 
     /** Restores the pods' old labels and the Services' old selectors. Helm would not remove a selector's label that it did not add. */
     String labelAsOld() {
-        return each(set -> label(set, Installation.labels(set.object().at("spec", "selector", "matchLabels"))))
+        return each(set -> label(set, set.object().texts("spec", "selector", "matchLabels")))
                 + installation.own().stream()
                         .filter(object -> object.text("kind").equals("Service"))
                         .filter(service -> !service.entries("spec", "selector").isEmpty())
-                        .map(service -> select(service, Installation.labels(service.at("spec", "selector"))))
+                        .map(service -> select(service, service.texts("spec", "selector")))
                         .collect(Collectors.joining());
     }
 

@@ -12,6 +12,7 @@ import io.github.kafkak8s.takeover.comparison.Changes;
 import io.github.kafkak8s.takeover.description.Described;
 import io.github.kafkak8s.takeover.input.Field;
 import io.github.kafkak8s.takeover.input.Shell;
+import io.github.kafkak8s.takeover.policy.OldPolicy;
 import io.github.kafkak8s.takeover.running.KafkaSet;
 import io.github.kafkak8s.text.TextFile;
 import java.util.List;
@@ -65,6 +66,7 @@ public final class TakeoverPage {
                         installation.brokers().get(0).version().orElseThrow().line())
                 .with("CPU", resources.cpu())
                 .with("MEMORY", resources.memory())
+                .when("NO_POLICIES", OldPolicy.in(installation.objects()).isEmpty())
                 .when("READS_NODES", Racks.readNodes(cluster))
                 .when("ONE_BROKER", layout.brokerCount() <= 1)
                 .when("NEW_REPLICATION_FACTOR", factor.isPresent())

@@ -140,6 +140,13 @@ public record KafkaSet(
                         .anyMatch(podName.asPredicate());
     }
 
+    /** The labels of the first pod. */
+    public Map<String, String> podLabels() {
+        Map<String, String> labels = object.texts("spec", "template", "metadata", "labels");
+        labels.put(Labels.POD_NAME, name() + "-0");
+        return labels;
+    }
+
     /** Whether a Service leads to pods of it. */
     public boolean isSelectedBy(Field service) {
         Field selector = service.at("spec", "selector");
@@ -153,9 +160,12 @@ public record KafkaSet(
 
     /** The number of the container's port to which a port of a Service leads, by its name, too; 0 if there is none. */
     public int target(Field port) {
-        String target = port.given("targetPort").orElse(port.text("port"));
-        String number =
-                container.at("ports").named(target).given("containerPort").orElse(target);
+        return portNumber(port.given("targetPort").orElse(port.text("port")));
+    }
+
+    /** The number of a port that is given by its number, or by its name in Kafka's container; 0 if there is none. */
+    public int portNumber(String port) {
+        String number = container.at("ports").named(port).given("containerPort").orElse(port);
         return number.matches("[0-9]{1,5}") ? Integer.parseInt(number) : 0;
     }
 

@@ -36,7 +36,7 @@ import org.apache.maven.project.MavenProject;
  */
 @Mojo(name = "import", requiresProject = false, threadSafe = true)
 public class ImportMojo extends AbstractMojo {
-    /** File with the output of {@code collect.sh}, or of {@code kubectl get statefulset,deployment,service,configmap,pvc -o yaml}. It must not contain Secrets. */
+    /** File with the output of {@code collect.sh}, or of {@code kubectl get statefulset,deployment,service,configmap,pvc,networkpolicy -o yaml}. It must not contain Secrets. */
     @Parameter(property = "kafka-k8s.from")
     private File from;
 
