@@ -70,13 +70,14 @@ public record NetworkPeer(
     }
 
     /**
-     * Narrows the selection to namespaces that also have this label. Start with {@link #anyNamespace()}, as in
-     * {@code anyNamespace().namespaceLabel("team", "shop")}. You cannot use this option with an IP range.
-     *
-     * <p>Caution: after {@link #ownNamespace()} or {@link #pods}, the label replaces the restriction to the Kafka cluster's namespace.
+     * Narrows the selection to namespaces that also have this label, as in {@code anyNamespace().namespaceLabel("team", "shop")}. You can
+     * use this option only after {@link #anyNamespace()} or {@link #namespace}.
      */
     public NetworkPeer namespaceLabel(String label, String value) {
-        SortedMap<String, String> labels = namespaceLabels.orElseGet(Collections::emptySortedMap);
+        // The label would replace the restriction to the cluster's namespace, and so admit more clients.
+        SortedMap<String, String> labels = namespaceLabels.orElseThrow(
+                () -> new IllegalArgumentException(
+                        "namespaceLabel(…): this peer selects no namespaces by labels. Start with NetworkPeer.anyNamespace()."));
         return Copy.withPresent(
                 this, NetworkPeer::namespaceLabels, Copy.plus("networkPeer.namespaceLabel", labels, label, value));
     }

@@ -1,13 +1,9 @@
 package io.github.kafkak8s.takeover.comparison;
 
 import io.fabric8.kubernetes.api.model.Service;
-import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyPeer;
-import io.github.kafkak8s.layout.Labels;
 import io.github.kafkak8s.layout.PodSet;
-import io.github.kafkak8s.resources.NetworkPolicies;
 import io.github.kafkak8s.takeover.input.ImportProblems;
 import io.github.kafkak8s.takeover.input.KubernetesObjects;
-import io.github.kafkak8s.takeover.policy.OldPeers;
 import io.github.kafkak8s.takeover.running.KafkaSet;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -21,22 +17,16 @@ import java.util.Optional;
  *
  * @param objects all objects of the installation's namespace
  * @param settings of each group of old servers. A move takes its settings from the first group.
- * @param peers of each old listener, by the listener's name in the description
  * @param replaced the StatefulSets that a takeover replaces; none for a move
  */
-public record Comparison(
-        KubernetesObjects objects,
-        List<OldSettings> settings,
-        Map<String, List<OldPeers>> peers,
-        List<KafkaSet> replaced) {
-    public static Comparison ofTakeover(List<KafkaSet> sets, Map<String, List<OldPeers>> peers) {
+public record Comparison(KubernetesObjects objects, List<OldSettings> settings, List<KafkaSet> replaced) {
+    public static Comparison ofTakeover(List<KafkaSet> sets) {
         return new Comparison(
-                sets.get(0).objects(), sets.stream().map(OldSettings::of).toList(), peers, sets);
+                sets.get(0).objects(), sets.stream().map(OldSettings::of).toList(), sets);
     }
 
-    public static Comparison ofMove(
-            KubernetesObjects objects, List<OldSettings> settings, Map<String, List<OldPeers>> peers) {
-        return new Comparison(objects, settings, peers, List.of());
+    public static Comparison ofMove(KubernetesObjects objects, List<OldSettings> settings) {
+        return new Comparison(objects, settings, List.of());
     }
 
     /** The settings to add to the description, by the path of their brokers. The first brokers come before the pools. */
@@ -60,11 +50,10 @@ public record Comparison(
             changed.addAll(comparison.changes());
             PodMetadata.judge(comparison.oldObject(), rendering.podMetadata(comparison.podSet()), findings);
         }
-        List<String> ofPods = new ArrayList<>(judgePeers(rendering, findings));
+        List<String> ofPods = new ArrayList<>();
         for (KafkaSet set : replaced) {
             rendering.successor(set.name()).ifPresent(podSet -> {
                 ofPods.addAll(PortComparison.judge(set, port -> rendering.reach(podSet, port), findings));
-                new PolicyComparison(set, podSet, rendering).judge(replaced, findings);
                 UserComparison.judge(set, rendering.securityContext(podSet), findings)
                         .ifPresent(ofPods::add);
             });
@@ -74,16 +63,6 @@ public record Comparison(
                 PortComparison.judgeAdvertised(set, rendering.layout().cluster().listeners(), findings));
         OverwrittenObjects.judge(objects, replaced, rendering, findings);
         return new Changes(changed, ofPods);
-    }
-
-    private List<String> judgePeers(Rendering rendering, ImportProblems findings) {
-        NetworkPolicyPeer ownPods = NetworkPolicies.peer(
-                NetworkPolicies.pods(Labels.selector(rendering.layout().cluster())));
-        return rendering.layout().clientListeners().stream()
-                .filter(listener -> peers.containsKey(listener.name()))
-                .map(listener -> new PeerComparison(peers.get(listener.name()), rendering.clients(listener), ownPods)
-                        .judge(findings))
-                .toList();
     }
 
     private List<String> judgeServices(Rendering rendering, ImportProblems findings) {

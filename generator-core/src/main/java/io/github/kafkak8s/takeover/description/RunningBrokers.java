@@ -24,7 +24,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** The description of a running installation: what its data and its clients need is the same, or it is an error. */
 public final class RunningBrokers {
@@ -57,14 +56,7 @@ public final class RunningBrokers {
      * @throws ImportException if there are others, or something that nobody can accept
      */
     public Described describe(Set<String> accepted) {
-        KafkaSet first = running.brokers().get(0);
-        OutsideServices outside = new OutsideServices(running.brokers());
-        List<OldListener> listeners = Stream.concat(
-                        clientListeners.stream(), Stream.of(first.listeners().betweenBrokers()))
-                .map(name -> OldListener.of(first, outside, name))
-                .toList();
-        Comparison comparison = Comparison.ofTakeover(sets, OldListener.peersByName(listeners));
-        return choices.describe(accepted, this::cluster, comparison, "\n" + Obstacles.WAY_OUT);
+        return choices.describe(accepted, this::cluster, Comparison.ofTakeover(sets), "\n" + Obstacles.WAY_OUT);
     }
 
     private JavaExpression<KafkaCluster> cluster(ImportProblems findings) {

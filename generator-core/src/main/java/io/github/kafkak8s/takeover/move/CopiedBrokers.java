@@ -63,11 +63,7 @@ public final class CopiedBrokers {
                 .map(KafkaSet::withDynamicSettings)
                 .map(OldSettings::of)
                 .toList();
-        Comparison comparison = Comparison.ofMove(
-                running.objects(),
-                settings,
-                OldListener.peersByName(listeners(first.listeners().ofClients().stream())));
-        return choices.describe(accepted, this::cluster, comparison, "");
+        return choices.describe(accepted, this::cluster, Comparison.ofMove(running.objects(), settings), "");
     }
 
     private JavaExpression<KafkaCluster> cluster(ImportProblems findings) {

@@ -3,7 +3,6 @@ package io.github.kafkak8s.takeover.move;
 import io.github.kafkak8s.takeover.comparison.Comparison;
 import io.github.kafkak8s.takeover.description.Choices;
 import io.github.kafkak8s.takeover.description.Described;
-import io.github.kafkak8s.takeover.description.OldListener;
 import io.github.kafkak8s.takeover.input.ImportException;
 import io.github.kafkak8s.takeover.running.Installations.Resource;
 import java.util.List;
@@ -19,13 +18,12 @@ public record CustomResources(Resource resource) {
     public Described describe(Set<String> accepted) {
         Choices choices = new Choices();
         ResourceFields fields = new ResourceFields(choices, ResourceSettings.of(resource));
-        List<OldListener> listeners = resource.isOfStrimzi() ? StrimziListeners.of(resource) : List.of();
         return choices.describe(
                 accepted,
                 findings -> resource.isOfStrimzi()
                         ? new StrimziResources(resource, fields, findings).describe()
                         : new KafkaclusterResource(resource, fields, findings).describe(),
-                Comparison.ofMove(resource.objects(), List.of(fields.old()), OldListener.peersByName(listeners)),
+                Comparison.ofMove(resource.objects(), List.of(fields.old())),
                 "");
     }
 }

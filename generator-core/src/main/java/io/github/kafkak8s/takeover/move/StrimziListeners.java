@@ -5,8 +5,8 @@ import io.github.kafkak8s.model.companion.MirrorMaker;
 import io.github.kafkak8s.takeover.description.OldListener;
 import io.github.kafkak8s.takeover.input.Field;
 import io.github.kafkak8s.takeover.input.ImportProblems;
+import io.github.kafkak8s.takeover.input.Outcome;
 import io.github.kafkak8s.takeover.java.JavaExpression;
-import io.github.kafkak8s.takeover.policy.OldPeers;
 import io.github.kafkak8s.takeover.running.Installations.Resource;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,19 +18,10 @@ record StrimziListeners(Resource resource, AclOptions acls, ImportProblems findi
     private static final Map<String, Integer> OLD_PORTS = Map.of("plain", 9092, "tls", 9093, "external", 9094);
 
     JavaExpression<KafkaCluster> addTo(JavaExpression<KafkaCluster> cluster) {
-        List<OldListener> listeners = of(resource);
-        return NewCluster.withMirror(
-                NewCluster.withListeners(cluster, listeners, acls, findings, (listener, old) -> listener),
-                NewCluster.forMirror(listeners, acls.areOn()).map(this::mirror),
-                findings);
-    }
-
-    static List<OldListener> of(Resource resource) {
         Field kafka = resource.object().at("spec", "kafka");
         List<OldListener> listeners = new ArrayList<>();
         kafka.entries("listeners")
                 .forEach((name, field) -> listeners.add(listener(
-                        resource,
                         field,
                         name,
                         OLD_PORTS.getOrDefault(name, 9094),
@@ -42,18 +33,23 @@ record StrimziListeners(Resource resource, AclOptions acls, ImportProblems findi
                     .map(Integer::valueOf)
                     .orElse(9092);
             listeners.add(listener(
-                    resource,
                     field,
                     field.name(),
                     port,
                     field.text("tls").equals("true"),
                     !field.text("type").matches("internal|cluster-ip")));
+            field.at("networkPolicyPeers")
+                    .became(
+                            Outcome.OURS,
+                            "pods in the same namespace can connect. To allow other clients, use peers(…); see docs/listeners.md");
         }
-        return listeners;
+        return NewCluster.withMirror(
+                NewCluster.withListeners(cluster, listeners, acls, findings, (listener, old) -> listener),
+                NewCluster.forMirror(listeners, acls.areOn()).map(this::mirror),
+                findings);
     }
 
-    private static OldListener listener(
-            Resource resource, Field field, String name, int port, boolean tls, boolean isOutside) {
+    private OldListener listener(Field field, String name, int port, boolean tls, boolean isOutside) {
         String login = field.text("authentication", "type");
         List<String> mechanisms = switch (login) {
             case "", "tls" -> List.of();
@@ -70,9 +66,7 @@ record StrimziListeners(Resource resource, AclOptions acls, ImportProblems findi
                 .named(name)
                 .given("bootstrapServers")
                 .orElse(service + resource.objects().namespace() + ".svc:" + port);
-        OldPeers peers = OldPeers.ofStrimzi(resource.object(), name, field.at("networkPolicyPeers"));
-        return new OldListener(
-                field, name, port, tls, mechanisms, login.equals("tls"), isOutside, address, List.of(peers));
+        return new OldListener(field, name, port, tls, mechanisms, login.equals("tls"), isOutside, address);
     }
 
     /** The Secrets and their keys are those that Strimzi writes for the cluster, and for a KafkaUser. */

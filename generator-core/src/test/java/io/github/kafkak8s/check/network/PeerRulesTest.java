@@ -3,6 +3,7 @@ package io.github.kafkak8s.check.network;
 import static io.github.kafkak8s.check.TestClusters.kraft;
 import static io.github.kafkak8s.check.TestClusters.problems;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import io.github.kafkak8s.check.Check;
@@ -10,6 +11,7 @@ import io.github.kafkak8s.model.KafkaCluster;
 import io.github.kafkak8s.model.listener.Listener;
 import io.github.kafkak8s.model.network.NetworkPeer;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -117,5 +119,12 @@ class PeerRulesTest {
 
     private static KafkaCluster peers(NetworkPeer... peers) {
         return kraft().listeners(Listener.plaintext("client", 9092).peers(peers));
+    }
+
+    @Test
+    void aNamespaceLabelNeverWidensAPeer() {
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> NetworkPeer.pods("app", "cart").namespaceLabel("team", "shop"))
+                .withMessageEndingWith("Start with NetworkPeer.anyNamespace().");
     }
 }
