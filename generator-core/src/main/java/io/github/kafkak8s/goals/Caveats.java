@@ -57,7 +57,7 @@ final class Caveats {
             oldChart().ifPresent(this::changedChart);
         }
         if (!isInPlace()) {
-            editedVersions();
+            otherVersions();
             if (!output.withChart()) {
                 switchedOff("chart", ClusterFolder::chart);
             }
@@ -119,7 +119,7 @@ final class Caveats {
     }
 
     /** The folders of other versions may be deployed, and generate never writes them again. */
-    private void editedVersions() {
+    private void otherVersions() {
         if (baseline.source().version().isEmpty()) {
             return;
         }

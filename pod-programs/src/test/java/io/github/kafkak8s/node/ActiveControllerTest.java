@@ -47,6 +47,8 @@ class ActiveControllerTest {
                 assertThat(leader.quorum().behind(0)).isEmpty();
                 assertThat(leader.quorum().behind(1)).hasValue("not yet in the quorum: 300 records behind");
                 assertThat(leader.expectsAnotherDisk(node)).isEqualTo(tellsDisks);
+                Files.writeString(disk.resolve("meta.properties"), "directory.id=" + new Uuid(6, 6));
+                assertThat(leader.expectsAnotherDisk(node)).isFalse();
             }
         }
     }
