@@ -388,12 +388,13 @@ minor=$(kubectl version -o json 2>/dev/null | sed -n '/serverVersion/,$s/.*"mino
 
 printf '%s\n' "apiVersion: v1" "items:" "- apiVersion: kafka-k8s/v1" "  kind: Collection" "  metadata: {name: collect.sh, namespace: \"$namespace\"}" \
   "  kubernetes: \"1.$minor\""
-print_objects "$objects"
-if objects=$(kubectl get networkpolicy.networking.k8s.io -n "$namespace" -o json); then
-  print_objects "$objects"
-else
-  echo "Could not read the NetworkPolicies, so import will open the listeners to every client." >&2
+if ! policies=$(kubectl get networkpolicy.networking.k8s.io -n "$namespace" -o json); then
+  echo "Could not list the NetworkPolicies." >&2
+  echo "  networkPolicies: unread"
+  policies=''
 fi
+print_objects "$objects"
+[ -z "$policies" ] || print_objects "$policies"
 for kind in kafkas kafkanodepools kafkatopics; do
   # Without Strimzi, Kubernetes does not know these kinds.
   if objects=$(kubectl get "$kind.kafka.strimzi.io" -n "$namespace" -o json 2>/dev/null); then print_objects "$objects"; fi

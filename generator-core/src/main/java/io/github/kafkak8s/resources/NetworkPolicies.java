@@ -21,6 +21,7 @@ import io.github.kafkak8s.layout.Login;
 import io.github.kafkak8s.layout.Names;
 import io.github.kafkak8s.layout.PodSet;
 import io.github.kafkak8s.layout.Port;
+import io.github.kafkak8s.model.KafkaCluster;
 import io.github.kafkak8s.model.companion.Companion;
 import io.github.kafkak8s.model.listener.Listener;
 import io.github.kafkak8s.model.network.NetworkPeer;
@@ -45,7 +46,7 @@ public final class NetworkPolicies {
         if (layout.inherited().isPresent()) {
             withNumbers(podSet, rules);
         }
-        List<List<NetworkPeer>> tunneled = new ArrayList<>(List.of(List.of(pods(Labels.selector(podSet.cluster())))));
+        List<List<NetworkPeer>> tunneled = new ArrayList<>(List.of(List.of(ownPods(podSet.cluster()))));
         podSet.clientListeners().forEach(listener -> tunneled.add(Login.peers(layout, listener)));
         // The peers of a companion next to the broker get no tunnel: it would also lead to Kafka.
         return withMesh(layout, Meta.of(podSet, podSet.name()), Labels.selector(podSet), rules, tunneled);
@@ -136,7 +137,7 @@ public final class NetworkPolicies {
         NetworkPeer brokers = pods(Labels.brokers(podSet.cluster()));
         NetworkPeer same = pods(Labels.selector(podSet));
         // With TLS, certificates decide, and administrators' pods need the ports between the cluster's pods.
-        NetworkPeer all = pods(Labels.selector(podSet.cluster()));
+        NetworkPeer all = ownPods(podSet.cluster());
         List<Port> internal = podSet.endpoints().stream()
                 .filter(endpoint -> endpoint.clients().isEmpty())
                 .map(Endpoint::port)
@@ -207,8 +208,12 @@ public final class NetworkPolicies {
                 .map(controllers -> pods(Labels.selector(controllers)));
     }
 
-    /** Selects the pods with these labels in the cluster's namespace. */
-    public static NetworkPeer pods(Map<String, String> labels) {
+    /** Selects all pods of a cluster. */
+    public static NetworkPeer ownPods(KafkaCluster cluster) {
+        return pods(Labels.selector(cluster));
+    }
+
+    static NetworkPeer pods(Map<String, String> labels) {
         return new NetworkPeer(Optional.empty(), Optional.empty(), new TreeMap<>(labels));
     }
 

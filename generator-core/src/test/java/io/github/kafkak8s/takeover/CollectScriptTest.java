@@ -277,8 +277,9 @@ class CollectScriptTest {
         assertThat(collect().source()).contains(".peers(NetworkPeer.anyNamespace())");
 
         Files.delete(pod.root().resolve("policies.json"));
-        assertThat(collect().run().page()).contains("The input contains no NetworkPolicy.");
-        assertThat(pod.read("messages")).contains("Could not read the NetworkPolicies");
+        assertThat(collect().refusal())
+                .contains("could not list the NetworkPolicies")
+                .endsWith("accept=policies:shop");
     }
 
     @Test

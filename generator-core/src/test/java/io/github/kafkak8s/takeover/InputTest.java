@@ -114,7 +114,7 @@ class InputTest {
                         "does not read the kind KafkaCluster of kafka.banzaicloud.io/v1beta1"),
                 arguments(
                         Attempt.ofCase("strimzi-first-command"),
-                        "kubectl get kafka,kafkanodepool,kafkatopic -o yaml -n demo"),
+                        "kubectl get kafka,kafkanodepool,kafkatopic,networkpolicy -o yaml -n demo"),
                 arguments(Attempt.ofCase("strimzi-without-pool"), "lacks the KafkaNodePool of its brokers"),
                 arguments(
                         Attempt.ofCase("strimzi-memory")

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** An import opens no port that an old NetworkPolicy restricts, and names each policy that loses its effect. */
@@ -58,20 +59,20 @@ class OldPoliciesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "{ipBlock: {cidr: 10.0.0.0/8, except: [10.1.0.0/16]}}",
-                "{ipBlock: {cidr: 10.0.0.1/8}}",
-                "{podSelector: {matchExpressions: [{key: role, operator: Exists}]}}",
-                "{namespaceSelector: {matchExpressions: [{key: team, operator: NotIn, values: [guests]}]}}",
-                "{podSelector: {matchLabels: {'a\"); //': b}}}",
-                "{podSelector: null}"
-            })
-    void aPeerThatNoDescriptionHasNeedsConsent(String peer) {
+    @CsvSource(delimiter = '|', textBlock = """
+            {ipBlock: {cidr: 10.0.0.0/8, except: [10.1.0.0/16]}}                                 | cannot exclude addresses
+            {ipBlock: {cidr: 10.0.0.1/8}}                                                        | Write the first address
+            {ipBlock: {cidr: 10.0.0.0/8}, podSelector: {}}                                       | either an ipBlock or selectors
+            {podSelector: null}                                                                  | either an ipBlock or selectors
+            {podSelector: {matchExpressions: [{key: role, operator: Exists}]}}                   | only the operator In
+            {namespaceSelector: {matchExpressions: [{key: team, operator: NotIn, values: [a]}]}} | only the operator In
+            {podSelector: {matchLabels: {role: 'a"); //'}}}                                      | The peer is invalid
+            """)
+    void aPeerThatNoDescriptionHasNeedsConsent(String peer, String reason) {
         Attempt attempt = admitting(CART + ", " + peer);
 
         assertThat(attempt.refusal())
-                .contains("NetworkPolicy clients.spec.ingress[0].from[1] (line", "cannot express this peer")
+                .contains("NetworkPolicy clients.spec.ingress[0].from[1] (line", reason)
                 .endsWith("accept=peers:PLAINTEXT");
         assertThat(attempt.accept("peers:PLAINTEXT").source()).contains(".peers(" + CART_IN_JAVA + ")");
         assertThat(attempt.accept("peers:PLAINTEXT").run().page())
@@ -83,8 +84,58 @@ class OldPoliciesTest {
         Attempt closed = STATED.plus(policy("deny", "podSelector: {}"));
 
         assertThat(closed.refusal()).contains("admit no client").endsWith("accept=peers:PLAINTEXT");
-        assertThat(ImportedManifests.of(closed.accept("peers:PLAINTEXT").run()).openPorts("events"))
-                .isEmpty();
+        assertThat(ImportedManifests.of(closed.accept("peers:PLAINTEXT").run()).peers("events", "9092"))
+                .extracting(Object::toString)
+                .containsOnly(
+                        "{podSelector={matchLabels={app.kubernetes.io/instance=events, app.kubernetes.io/name=kafka}}}");
+    }
+
+    @Test
+    void aPolicyForOnePodIsNoticed() {
+        String second = "podSelector: {matchLabels: {statefulset.kubernetes.io/pod-name: events-1}}";
+
+        assertThat(admitting(CART).replace(KAFKA, second).refusal())
+                .contains("admit fewer clients")
+                .endsWith("accept=peers:PLAINTEXT");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "ingress: [{from: {podSelector: {matchLabels: {app: cart}}}}]",
+                "ingress: [{from: [{namespaceSelector: {team: shop}}]}]",
+                "ingress: [{from: [{namespaceSelector: {matchLabels: {team: [shop]}}}]}]",
+                "ingress: [{to: [{ipBlock: {cidr: 10.0.0.0/8}}]}]",
+                "policyTypes: [ingress]"
+            })
+    void aMisplacedRestrictionNeedsConsent(String spec) {
+        assertThat(STATED.plus(policy("odd", KAFKA + ", " + spec)).refusal())
+                .contains("is not valid in a NetworkPolicy")
+                .endsWith("accept=policy:odd");
+    }
+
+    @Test
+    void thePageNamesThePoliciesThatKeepAPortOpen() {
+        String page = STATED.plus(policy("neighbours", "podSelector: {}, ingress: [{from: [{podSelector: {}}]}]"))
+                .plus(policy("in", KAFKA + ", ingress: [{}]"))
+                .plus(policy("both", KAFKA + ", ingress: [{}], egress: [{}]"))
+                .run()
+                .page();
+
+        assertThat(page)
+                .contains(
+                        "(CONTROLLER) of events closes to all but the cluster's own pods."
+                                + " Exception: until you change the NetworkPolicy neighbours, its peers can connect too.",
+                        "`kubectl delete networkpolicy -n shop in`",
+                        "`kubectl patch networkpolicy -n shop both ");
+        assertThat(admitting(CART).run().page()).doesNotContain("Exception: until");
+    }
+
+    @Test
+    void aMoveSaysWhetherMirrorMakerCanConnect() {
+        assertThat(admitting(CART).mirror().run().page())
+                .contains("do not admit MirrorMaker", "app.kubernetes.io/component=mirror-maker", "the port 9092");
+        assertThat(admitting("{podSelector: {}}").mirror().run().page()).doesNotContain("do not admit MirrorMaker");
     }
 
     @Test
@@ -108,7 +159,16 @@ class OldPoliciesTest {
                 .accept("listener:tls");
 
         assertThat(strimzi.source()).contains("Listener.plaintext(\"plain\", 9092).peers(" + CART_IN_JAVA + ")");
-        assertThat(strimzi.run().page()).contains("networkPolicyPeers[0]` | kept");
+        assertThat(strimzi.run().page()).contains("networkPolicyPeers[0]` | kept", "do not admit MirrorMaker");
+
+        String own = policy(
+                        "more",
+                        "podSelector: {matchLabels: {strimzi.io/cluster: shop, strimzi.io/pool-name: broker}}, ingress: [{ports:"
+                                + " [{port: tcp-clients}], from: [{namespaceSelector: {}}]}]")
+                .replace("namespace: shop", "namespace: kafka");
+        assertThat(strimzi.plus(own).source()).contains(".peers(" + CART_IN_JAVA + ", NetworkPeer.anyNamespace())");
+        assertThat(strimzi.plus(own.replace("{namespaceSelector: {}}", "")).source())
+                .contains("9092).anyPeer()");
     }
 
     /** Bitnami's chart gives each StatefulSet a policy with the same name. */
@@ -135,7 +195,15 @@ class OldPoliciesTest {
     @Test
     void bitnamisPoliciesNeedNoConsent() {
         assertThat(bitnami("", "", "{}").source()).contains(".anyPeer()");
-        assertThat(bitnami(CART, CART, "{}").source()).contains(".peers(" + CART_IN_JAVA + ")");
+        String closed =
+                "{podSelector: {matchLabels: {app.kubernetes.io/instance: mine, app.kubernetes.io/name: kafka}}}, "
+                        + CART;
+        assertThat(bitnami(closed, closed, "{}").source()).contains(", " + CART_IN_JAVA + ")");
+        // Some versions of the chart select a component that no pod has.
+        assertThat(bitnami("", "", "{}")
+                        .replace("component: controller-eligible}}", "component: controller}}")
+                        .consents())
+                .isEmpty();
     }
 
     @Test
@@ -168,10 +236,11 @@ class OldPoliciesTest {
                 STATED.plus(DENY_EGRESS).plus(policy("out", KAFKA + ", policyTypes: [Egress], egress: [{}]"));
 
         assertThat(limited.refusal())
-                .contains("does not apply to the new pods of events")
+                .contains("does not apply to the new pods of events", "can then connect to any server")
                 .endsWith("accept=policy:out");
-        assertThat(excepted.consents()).containsExactly("policy:out");
-        assertThat(limited.mirror().consents()).isEmpty();
+        assertThat(new Attempt[] {excepted, excepted.mirror()})
+                .allSatisfy(attempt ->
+                        assertThat(attempt.refusal()).contains("Kafka stops if").endsWith("accept=policy:out"));
         assertThat(limited.replace(KAFKA, "podSelector: {}").consents()).isEmpty();
     }
 
@@ -183,7 +252,7 @@ class OldPoliciesTest {
                 .contains("selects the new pods of events")
                 .endsWith("accept=policy:other");
         assertThat(STATED.plus(policy("other", others + DNS)).refusal())
-                .contains("starts to apply to the pods of events")
+                .contains("starts to apply to the new pods of events")
                 .endsWith("accept=policy:other");
     }
 
@@ -203,6 +272,30 @@ class OldPoliciesTest {
                         .consents())
                 .isEmpty();
         assertThat(STATED.plus(policy("neighbour", spec.formatted(elsewhere))).consents())
+                .isEmpty();
+    }
+
+    @Test
+    void aClientsEgressRuleMustReachANewCluster() {
+        String client = "podSelector: {matchLabels: {app: cart}}, egress: [{to: [{" + KAFKA + "}]}]";
+
+        assertThat(STATED.plus(policy("cart", client)).mirror().refusal())
+                .contains("app.kubernetes.io/instance=events-new")
+                .endsWith("accept=policy:cart");
+    }
+
+    @Test
+    void aPortNameThatTheNewPodsLackNeedsConsent() {
+        Attempt named = STATED.replace(
+                        "        volumeMounts:",
+                        "        ports: [{name: kafka, containerPort: 9092}]\n        volumeMounts:")
+                .plus(
+                        policy(
+                                "out",
+                                "podSelector: {}, policyTypes: [Egress], egress: [{to: [{podSelector: {}}], ports: [{port: kafka}]}]"));
+
+        assertThat(named.refusal()).contains("Add the port's number, 9092").endsWith("accept=policy:out");
+        assertThat(named.replace("{port: kafka}", "{port: kafka}, {port: 9092}").consents())
                 .isEmpty();
     }
 }

@@ -18,11 +18,15 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Imports random NetworkPolicies, and compares who can connect before and after. For more seeds, add {@code -Dimport.random=2000}. */
 class RandomPoliciesTest {
+    private static final String OFFICE_RANGE = "192.0.2.0/24";
+
     private enum Client {
         CART("shop", "sales", "cart"),
         ADMIN("shop", "sales", "admin"),
         FOREIGN_CART("outlet", "sales", "cart"),
-        GUEST("guests", "none", "browser");
+        GUEST("guests", "none", "browser"),
+        /** Connects from {@link #OFFICE_RANGE}, and is no pod. */
+        OFFICE("", "", "");
 
         private final String namespace;
         private final String team;
@@ -73,7 +77,7 @@ class RandomPoliciesTest {
 
     private static final List<Choice<Set<Client>>> PEERS = List.of(
             new Choice<>("{podSelector: {}}", Set.of(Client.CART, Client.ADMIN)),
-            new Choice<>("{namespaceSelector: {}}", EnumSet.allOf(Client.class)),
+            new Choice<>("{namespaceSelector: {}}", EnumSet.complementOf(EnumSet.of(Client.OFFICE))),
             new Choice<>("{podSelector: {matchLabels: {app: cart}}}", Set.of(Client.CART)),
             new Choice<>("{namespaceSelector: null, podSelector: {matchLabels: {app: cart}}}", Set.of(Client.CART)),
             new Choice<>(
@@ -89,7 +93,7 @@ class RandomPoliciesTest {
             new Choice<>(
                     "{podSelector: {matchExpressions: [{key: app, operator: NotIn, values: [cart]}]}}",
                     Set.of(Client.ADMIN)),
-            new Choice<>("{ipBlock: {cidr: 192.0.2.0/24}}", Set.of()));
+            new Choice<>("{ipBlock: {cidr: " + OFFICE_RANGE + "}}", Set.of(Client.OFFICE)));
 
     static IntStream seeds() {
         return RandomSettingsTest.seeds();
@@ -103,6 +107,7 @@ class RandomPoliciesTest {
                 "        volumeMounts:",
                 "        ports: [{name: clients, containerPort: 9092}]\n        volumeMounts:");
         boolean isRestricted = false;
+        boolean hasInexpressiblePeer = false;
         Set<Client> admitted = EnumSet.noneOf(Client.class);
         for (int policy = random.nextInt(3); policy >= 0; policy--) {
             Choice<Boolean> selector = any(SELECTORS, random);
@@ -122,6 +127,8 @@ class RandomPoliciesTest {
             boolean applies = selector.meaning() && types.meaning();
             isRestricted |= applies;
             if (applies && ports.meaning()) {
+                hasInexpressiblePeer |=
+                        peers.stream().anyMatch(peer -> peer.yaml().contains("NotIn"));
                 admitted.addAll(clients(client -> peers.isEmpty()
                         || peers.stream().anyMatch(peer -> peer.meaning().contains(client))));
             }
@@ -136,19 +143,24 @@ class RandomPoliciesTest {
         Set<Client> after = clients(client -> from.isEmpty() || from.stream().anyMatch(peer -> admits(peer, client)));
 
         assertThat(after).as(attempt.objects()).isSubsetOf(before);
-        if (!List.of(consents).contains("peers:PLAINTEXT")) {
+        if (List.of(consents).contains("peers:PLAINTEXT")) {
+            assertThat(hasInexpressiblePeer || before.isEmpty())
+                    .as("a reason for consent in " + attempt.objects())
+                    .isTrue();
+        } else {
             assertThat(after).as(attempt.objects()).isEqualTo(before);
         }
     }
 
     /** A generated selector has only {@code matchLabels}. */
     private static boolean admits(Map<?, ?> peer, Client client) {
+        if (peer.containsKey("ipBlock") || client == Client.OFFICE) {
+            return client == Client.OFFICE && Map.of("cidr", OFFICE_RANGE).equals(peer.get("ipBlock"));
+        }
         boolean isInNamespace = peer.containsKey("namespaceSelector")
                 ? matches(peer.get("namespaceSelector"), client.namespaceLabels())
                 : client.namespace.equals("shop");
-        return !peer.containsKey("ipBlock")
-                && isInNamespace
-                && matches(peer.get("podSelector"), Map.of("app", client.app));
+        return isInNamespace && matches(peer.get("podSelector"), Map.of("app", client.app));
     }
 
     private static boolean matches(Object selector, Map<String, String> labels) {

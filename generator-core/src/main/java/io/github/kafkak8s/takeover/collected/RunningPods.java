@@ -49,6 +49,11 @@ public record RunningPods(Map<String, RunningPod> byName, Field collection) {
         return collection.isPresent();
     }
 
+    /** Whether {@code collect.sh} failed to list the NetworkPolicies, so that the input may lack some. */
+    public boolean lackPolicies() {
+        return collection.text("networkPolicies").equals("unread");
+    }
+
     /** The pod with this name. One that told nothing has no facts. */
     public RunningPod get(String name) {
         return byName.getOrDefault(name, new RunningPod(name, Map.of(), Field.missing(name)));

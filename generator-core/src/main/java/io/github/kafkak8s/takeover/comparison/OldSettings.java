@@ -28,6 +28,6 @@ public record OldSettings(
 
     /** The field that states a setting. For a default, the field is in no table of the page. */
     Field field(String key) {
-        return fields.getOrDefault(key, Field.missing(object.toString()));
+        return fields.getOrDefault(key, object.withoutOutcome());
     }
 }

@@ -3,6 +3,7 @@ package io.github.kafkak8s.takeover.comparison;
 import io.github.kafkak8s.takeover.input.Field;
 import io.github.kafkak8s.takeover.input.ImportProblems;
 import io.github.kafkak8s.takeover.input.KubernetesObjects;
+import io.github.kafkak8s.takeover.policy.OldPods;
 import io.github.kafkak8s.takeover.policy.OldPolicy;
 import io.github.kafkak8s.takeover.running.KafkaSet;
 import java.util.List;
@@ -23,7 +24,8 @@ final class OverwrittenObjects {
 
     private static boolean isHandedOver(Field old, List<KafkaSet> replaced) {
         return old.text("kind").equals(OldPolicy.KIND)
-                ? new OldPolicy(old).isOnlyFor(replaced)
+                ? new OldPolicy(old)
+                        .isOnlyFor(replaced.stream().map(OldPods::of).toList())
                 : replaced.stream().anyMatch(set -> isHandedOver(old, set));
     }
 

@@ -1,41 +1,46 @@
 package io.github.kafkak8s.takeover.comparison;
 
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyPeer;
+import io.github.kafkak8s.model.listener.Listener;
 import io.github.kafkak8s.resources.NetworkPolicies;
 import io.github.kafkak8s.takeover.input.Field;
 import io.github.kafkak8s.takeover.input.ImportProblems;
+import io.github.kafkak8s.takeover.policy.OldAdmission;
 import io.github.kafkak8s.takeover.policy.OldPeer;
-import io.github.kafkak8s.takeover.policy.OldPeers;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * Compares the clients that an old listener admits with the rendered NetworkPolicy.
- *
- * @param groups the peers of the listener, for each group of old brokers
- * @param rendered the peers of the new listener; absent if every client may connect
- * @param ownPods selects the pods of the new cluster, which every listener admits
- */
-record PeerComparison(List<OldPeers> groups, Optional<Set<NetworkPolicyPeer>> rendered, NetworkPolicyPeer ownPods) {
-    /** Returns a sentence about the listener for the page. */
-    String judge(ImportProblems findings) {
-        String listener = groups.get(0).listener();
-        groups.stream().filter(OldPeers::isRestricted).forEach(old -> judge(old, findings));
-        if (rendered.isEmpty()) {
-            return "The listener " + listener
-                    + " admits every client. To restrict the listener, use peers(…); see docs/listeners.md.";
-        }
-        return "The listener " + listener
-                + (findings.has("peers:" + listener)
-                        ? " admits other clients than before. Check its peers(…) in the description."
-                        : " admits the same clients as before, and the cluster's own pods.");
+/** Compares the clients that an old listener admits with the rendered NetworkPolicy. */
+final class PeerComparison {
+    /** Absent if every client may connect. */
+    private final Optional<Set<NetworkPolicyPeer>> rendered;
+
+    private final NetworkPolicyPeer ownPods;
+    private final ImportProblems findings;
+
+    PeerComparison(Rendering rendering, Listener listener, ImportProblems findings) {
+        rendered = rendering.peers(listener);
+        ownPods =
+                NetworkPolicies.peer(NetworkPolicies.ownPods(rendering.layout().cluster()));
+        this.findings = findings;
     }
 
-    private void judge(OldPeers old, ImportProblems findings) {
-        String id = "peers:" + old.listener();
-        Field brokers = Field.missing(old.brokers().toString());
+    /** Returns a sentence about the listener for the page. */
+    String judge(List<OldAdmission> admissions) {
+        admissions.stream().filter(OldAdmission::isRestricted).forEach(this::judge);
+        String listener = "The listener " + admissions.get(0).listener();
+        if (rendered.isEmpty()) {
+            return listener + " admits every client. To restrict the listener, use peers(…); see docs/listeners.md.";
+        }
+        return findings.has(id(admissions.get(0)))
+                ? listener + " admits other clients than before, as step 1 explains."
+                : listener + " admits the same clients as before, and the cluster's own pods.";
+    }
+
+    private void judge(OldAdmission old) {
+        Field brokers = old.brokers().withoutOutcome();
         Set<NetworkPolicyPeer> before = new HashSet<>(Set.of(ownPods));
         for (OldPeer peer : old.peers()) {
             List<NetworkPolicyPeer> same =
@@ -45,26 +50,31 @@ record PeerComparison(List<OldPeers> groups, Optional<Set<NetworkPolicyPeer>> re
                 peer.field().confirm("");
             } else if (rendered.isPresent()) {
                 findings.add(
-                        id,
+                        id(old),
                         peer.field(),
-                        "the description cannot express this peer, so the new NetworkPolicy does not admit these clients to the listener "
-                                + old.listener()
-                                + ". Select the clients by labels or by IP ranges, with peers(…); see docs/listeners.md.");
+                        "the new NetworkPolicy does not admit this peer to the listener " + old.listener() + ". "
+                                + peer.obstacle().map(why -> why + " ").orElse("")
+                                + "Add these clients to the description with peers(…); see docs/listeners.md.");
             }
         }
         if (old.peers().isEmpty()) {
             findings.add(
-                    id,
+                    id(old),
                     brokers,
                     "the NetworkPolicies admit no client to the listener " + old.listener()
                             + ". If a policy of Calico or Cilium admits your clients, add these clients with peers(…); see docs/listeners.md.");
         }
         if (!rendered.map(before::containsAll).orElse(false)) {
             findings.add(
-                    id,
+                    id(old),
                     brokers,
-                    "these brokers admit fewer clients to the listener " + old.listener()
-                            + " than the other brokers, but all new brokers admit the same clients. Check peers(…) in the description.");
+                    "has pods that admit fewer clients to the listener " + old.listener()
+                            + " than other brokers do. Each new broker admits the clients of all old brokers."
+                            + " Check peers(…) in the description.");
         }
+    }
+
+    private static String id(OldAdmission old) {
+        return "peers:" + old.listener();
     }
 }

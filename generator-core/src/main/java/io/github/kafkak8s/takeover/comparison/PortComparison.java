@@ -18,27 +18,43 @@ import java.util.function.IntFunction;
 final class PortComparison {
     private PortComparison() {}
 
-    /** Returns a sentence for each port that closes. */
-    static List<String> judge(KafkaSet set, IntFunction<Reach> reach, ImportProblems findings) {
+    /**
+     * Returns a sentence for each port that closes.
+     *
+     * @param stillAdmitting the names of the old NetworkPolicies that stay, and admit some peer to a port
+     */
+    static List<String> judge(
+            KafkaSet set, IntFunction<Reach> reach, IntFunction<List<String>> stillAdmitting, ImportProblems findings) {
         Map<Integer, String> names = containerPorts(set);
         List<String> closed = new ArrayList<>();
         set.listeners().ports().forEach((name, port) -> {
             if (set.listeners().loopback(name).isPresent()) {
                 names.remove(port);
-                loopback(set, name, reach.apply(port), findings);
+                loopback(set, name, reach.apply(port), exception(stillAdmitting.apply(port)), findings);
             } else {
                 names.put(port, name);
                 listener(set, name, port, reach.apply(port), findings);
             }
         });
         names.forEach((port, name) -> {
+            String subject = "The port " + port + " (" + name + ") of " + set.name();
             Reach peers = reach.apply(port);
-            if (peers != Reach.CLIENTS) {
-                closed.add("The port " + port + " (" + name + ") of " + set.name() + " closes"
-                        + (peers == Reach.OWN_PODS ? " to all but the cluster's own pods." : "."));
+            if (peers == Reach.OWN_PODS) {
+                closed.add(
+                        subject + " closes to all but the cluster's own pods." + exception(stillAdmitting.apply(port)));
+            } else if (peers == Reach.NOBODY) {
+                closed.add(subject + " closes.");
             }
         });
         return closed;
+    }
+
+    /** Policies add up, so a generated policy cannot close a port that an old policy opens. */
+    private static String exception(List<String> policies) {
+        return policies.isEmpty()
+                ? ""
+                : " Exception: until you change the NetworkPolicy " + String.join(" and ", policies)
+                        + ", its peers can connect too.";
     }
 
     /** Asks for consent if the new brokers advertise another port. Only listeners for outside clients keep their addresses. */
@@ -61,7 +77,7 @@ final class PortComparison {
     }
 
     /** A description cannot bind a listener to loopback, and such a listener often grants everything without a login. */
-    private static void loopback(KafkaSet set, String name, Reach peers, ImportProblems findings) {
+    private static void loopback(KafkaSet set, String name, Reach peers, String exception, ImportProblems findings) {
         Field field = OldSettings.of(set).field("listeners");
         String bound = "the listener " + name + " is bound to "
                 + set.listeners().loopback(name).orElseThrow() + ", which only its own pod can reach. ";
@@ -71,7 +87,7 @@ final class PortComparison {
                         + " Switch sidecars and scripts that use this port to another listener.";
             case OWN_PODS ->
                 "The new pods listen on all addresses, so only the NetworkPolicy protects this port."
-                        + " Check that your network plugin enforces NetworkPolicies.";
+                        + " Check that your network plugin enforces NetworkPolicies." + exception;
             case CLIENTS ->
                 "The takeover would open this port to other pods. In the description, restrict the listener with peers(…).";
         };

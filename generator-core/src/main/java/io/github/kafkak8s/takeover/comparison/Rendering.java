@@ -1,6 +1,7 @@
 package io.github.kafkak8s.takeover.comparison;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.ContainerPort;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
@@ -92,13 +93,26 @@ public record Rendering(Layout layout, List<HasMetadata> objects) {
     }
 
     /** The peers that may connect to a listener. Absent if every client may connect. */
-    Optional<Set<NetworkPolicyPeer>> clients(Listener listener) {
+    Optional<Set<NetworkPolicyPeer>> peers(Listener listener) {
         List<NetworkPolicyIngressRule> rules = rules(layout.brokers(), listener.port());
         if (rules.stream().anyMatch(rule -> rule.getFrom().isEmpty())) {
             return Optional.empty();
         }
         return Optional.of(
                 rules.stream().flatMap(rule -> rule.getFrom().stream()).collect(Collectors.toSet()));
+    }
+
+    /** The number of the container port with this name; 0 if there is none. */
+    int portNumber(PodSet podSet, String name) {
+        return ports(podSet)
+                .filter(port -> port.getName().equals(name))
+                .mapToInt(ContainerPort::getContainerPort)
+                .findFirst()
+                .orElse(0);
+    }
+
+    private Stream<ContainerPort> ports(PodSet podSet) {
+        return pod(podSet).getContainers().stream().flatMap(container -> container.getPorts().stream());
     }
 
     boolean hasPolicy(String name) {
@@ -109,8 +123,7 @@ public record Rendering(Layout layout, List<HasMetadata> objects) {
 
     /** A rule names a port by its number, or by its name in the pod. */
     private List<NetworkPolicyIngressRule> rules(PodSet podSet, int port) {
-        Set<IntOrString> names = pod(podSet).getContainers().stream()
-                .flatMap(container -> container.getPorts().stream())
+        Set<IntOrString> names = ports(podSet)
                 .filter(one -> one.getContainerPort() == port)
                 .flatMap(one -> Stream.of(new IntOrString(one.getName()), new IntOrString(port)))
                 .collect(Collectors.toSet());

@@ -4,6 +4,7 @@ import io.github.kafkak8s.check.Check;
 import io.github.kafkak8s.check.Problem;
 import io.github.kafkak8s.model.KafkaCluster;
 import io.github.kafkak8s.model.broker.BrokerConfig;
+import io.github.kafkak8s.model.listener.Listener;
 import io.github.kafkak8s.takeover.collected.RunningSettings;
 import io.github.kafkak8s.takeover.comparison.Changes;
 import io.github.kafkak8s.takeover.comparison.Comparison;
@@ -13,6 +14,7 @@ import io.github.kafkak8s.takeover.input.ImportException;
 import io.github.kafkak8s.takeover.input.ImportProblems;
 import io.github.kafkak8s.takeover.input.Outcome;
 import io.github.kafkak8s.takeover.java.JavaExpression;
+import io.github.kafkak8s.takeover.policy.OldAdmission;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
@@ -36,6 +38,8 @@ public final class Choices {
     private final Map<String, Field> offered = new HashMap<>();
     /** By the path of their brokers, the settings that the comparison has asked for. */
     private final Map<String, Map<String, String>> carried = new HashMap<>();
+    /** By the name of a described listener, the clients of the old listener. */
+    private final Map<String, List<OldAdmission>> admissions = new HashMap<>();
 
     /**
      * The description that all rules accept.
@@ -61,7 +65,7 @@ public final class Choices {
             if (problems.isEmpty()) {
                 Rendering rendering = Rendering.of(cluster.value());
                 if (!carry(comparison.missingSettings(rendering, findings))) {
-                    Changes changes = comparison.judge(rendering, findings);
+                    Changes changes = comparison.judge(rendering, admissions, findings);
                     findings.refuseAllBut(accepted);
                     return new Described(cluster, changes, findings.caveats());
                 }
@@ -91,6 +95,11 @@ public final class Choices {
         carried.getOrDefault(path, Map.of())
                 .forEach((key, value) -> setting(standIn(path + " " + key), path, key, value)
                         .ifPresent(valid -> settings.put(key, valid)));
+    }
+
+    /** Tells the comparison which clients a listener must admit. */
+    void expect(Listener listener, List<OldAdmission> old) {
+        admissions.put(listener.name(), old);
     }
 
     /** The value of a broker setting, unless no description can have it. */

@@ -33,6 +33,7 @@ record ListenerOptions(
         KafkaSet brokers,
         OutsideServices outside,
         InheritedOptions inherited,
+        PeerOptions peers,
         ImportProblems findings) {
     /** The listeners of clients. */
     List<JavaExpression<Listener>> ofClients() {
@@ -42,7 +43,7 @@ record ListenerOptions(
             OldListener old = OldListener.of(brokers, outside, name);
             listener(old)
                     .flatMap(listener -> old.isOutside() ? outside(name, listener) : Optional.of(listener))
-                    .ifPresent(listener -> clients.add(PeerOptions.addTo(listener, old, cluster)));
+                    .ifPresent(listener -> clients.add(peers.addTo(listener, old)));
             if (!old.isOutside() && listeners.isAdvertisedAsLocalhost(name)) {
                 findings.risk(
                         old.field(),
@@ -54,7 +55,7 @@ record ListenerOptions(
         if (clients.isEmpty()) {
             // Clients inside of Kubernetes have no other.
             OldListener old = OldListener.of(brokers, outside, listeners.betweenBrokers());
-            listener(old).ifPresent(listener -> clients.add(PeerOptions.addTo(listener, old, cluster)));
+            listener(old).ifPresent(listener -> clients.add(peers.addTo(listener, old)));
         }
         return clients;
     }

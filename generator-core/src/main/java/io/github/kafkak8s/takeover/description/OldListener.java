@@ -2,17 +2,16 @@ package io.github.kafkak8s.takeover.description;
 
 import io.github.kafkak8s.check.network.ListenerRules;
 import io.github.kafkak8s.takeover.input.Field;
-import io.github.kafkak8s.takeover.policy.OldPeers;
+import io.github.kafkak8s.takeover.policy.OldAdmission;
+import io.github.kafkak8s.takeover.policy.OldPods;
 import io.github.kafkak8s.takeover.running.ClientCertificates;
 import io.github.kafkak8s.takeover.running.ClusterDomain;
 import io.github.kafkak8s.takeover.running.KafkaListeners;
 import io.github.kafkak8s.takeover.running.KafkaSet;
 import io.github.kafkak8s.takeover.running.OutsideServices;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -24,7 +23,7 @@ import java.util.stream.Stream;
  * @param mechanisms of SASL; empty if clients do not log in that way
  * @param asksForCertificate whether clients log in with mutual TLS
  * @param address where clients inside Kubernetes start
- * @param peers the clients that may connect, for each group of brokers
+ * @param admissions the clients that may connect, for each group of brokers
  */
 public record OldListener(
         Field field,
@@ -35,7 +34,7 @@ public record OldListener(
         boolean asksForCertificate,
         boolean isOutside,
         String address,
-        List<OldPeers> peers) {
+        List<OldAdmission> admissions) {
     /** One of the brokers of a StatefulSet or Deployment. */
     public static OldListener of(KafkaSet brokers, OutsideServices outside, String name) {
         KafkaListeners listeners = brokers.listeners();
@@ -59,14 +58,9 @@ public record OldListener(
                 new ClientCertificates(brokers, name).areRequired(),
                 toEachPod || listeners.isAdvertisedOutside(name),
                 address(brokers, port, tls),
-                outside.sets().stream().map(set -> OldPeers.of(set, name, port)).toList());
-    }
-
-    /** The peers of each listener, by the listener's name in the description. */
-    public static Map<String, List<OldPeers>> peersByName(List<OldListener> listeners) {
-        Map<String, List<OldPeers>> peers = new HashMap<>();
-        listeners.forEach(listener -> peers.putIfAbsent(listener.describedName(), listener.peers()));
-        return peers;
+                outside.sets().stream()
+                        .flatMap(set -> OldAdmission.of(OldPods.of(set), name, port).stream())
+                        .toList());
     }
 
     /** With TLS, a pod's own name comes first: the certificate must contain it, but need not contain that of a Service. */

@@ -96,8 +96,13 @@ public final class RunningBrokers {
                     KafkaCluster::brokerPool, pool, SettingOptions.write(options.of(more, path, settings), ofPool));
         }
         InheritedOptions connections = new InheritedOptions(running, clientListeners, entries);
-        ListenerOptions listeners =
-                new ListenerOptions(running.name(), first, new OutsideServices(brokers), connections, findings);
+        ListenerOptions listeners = new ListenerOptions(
+                running.name(),
+                first,
+                new OutsideServices(brokers),
+                connections,
+                new PeerOptions(running.name(), choices),
+                findings);
         List<JavaExpression<Listener>> clients = listeners.ofClients();
         JavaExpression<Inherited> inherited = connections.of();
         Optional<String> bootstrap = listeners.bootstrap(clients);

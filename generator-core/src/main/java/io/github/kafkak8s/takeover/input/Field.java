@@ -37,6 +37,11 @@ public final class Field {
         return new Field(path, ForeignYaml.Part.of(0, ""));
     }
 
+    /** A stand-in that names this field in a message, so that the message does not become the field's outcome. */
+    public Field withoutOutcome() {
+        return missing(toString());
+    }
+
     /** Adds a part that the text of this field has, such as a line of a file. */
     public Field part(String key, int line, String text) {
         return children().computeIfAbsent(key, same -> new Field(path + " " + key, ForeignYaml.Part.of(line, text)));

@@ -23,6 +23,7 @@ import io.github.kafkak8s.takeover.input.ImportException;
 import io.github.kafkak8s.takeover.input.ImportProblems;
 import io.github.kafkak8s.takeover.input.Outcome;
 import io.github.kafkak8s.takeover.java.JavaExpression;
+import io.github.kafkak8s.takeover.policy.OldPods;
 import io.github.kafkak8s.takeover.running.ClusterDomain;
 import io.github.kafkak8s.takeover.running.Installations.Workloads;
 import io.github.kafkak8s.takeover.running.JaasEntries;
@@ -63,7 +64,8 @@ public final class CopiedBrokers {
                 .map(KafkaSet::withDynamicSettings)
                 .map(OldSettings::of)
                 .toList();
-        return choices.describe(accepted, this::cluster, Comparison.ofMove(running.objects(), settings), "");
+        List<OldPods> pods = running.sets().stream().map(OldPods::of).toList();
+        return choices.describe(accepted, this::cluster, Comparison.ofMove(running.objects(), settings, pods), "");
     }
 
     private JavaExpression<KafkaCluster> cluster(ImportProblems findings) {
@@ -123,7 +125,11 @@ public final class CopiedBrokers {
                 cluster, clients, new AclOptions(OldSettings.of(first), choices), findings, passwords::withPlainUsers);
         selectors(cluster.value(), findings);
         loopbackListeners(findings);
-        return NewCluster.withMirror(cluster, mirror(), findings);
+        Optional<OldListener> source = source();
+        if (source.isPresent()) {
+            NewCluster.checkMirrorIsAdmitted(cluster.value(), source.get(), findings);
+        }
+        return NewCluster.withMirror(cluster, source.map(this::mirror), findings);
     }
 
     private void loopbackListeners(ImportProblems findings) {
@@ -155,27 +161,27 @@ public final class CopiedBrokers {
         });
     }
 
-    private Optional<JavaExpression<MirrorMaker>> mirror() {
+    private Optional<OldListener> source() {
         KafkaListeners all = first.listeners();
         List<OldListener> listeners = listeners(Stream.concat(
                 all.ofClients().stream(),
                 Stream.of(all.betweenBrokers())
                         .filter(name -> all.loopback(name).isEmpty())));
-        boolean isOld = first.version().map(version -> version.isBefore(2, 1)).orElse(first.isWithZooKeeper());
         // The listener between brokers is the last resort: the old NetworkPolicies may close it.
         return NewCluster.forMirror(listeners(all.ofClients().stream()), first.hasAuthorizer())
                 .filter(old -> !old.isOutside())
-                .or(() -> NewCluster.forMirror(listeners, first.hasAuthorizer()))
-                .map(old -> {
-                    JavaExpression<MirrorMaker> mirror = NewCluster.mirror(old, running.name() + "-old-ca");
-                    return old.asksForCertificate()
-                            ? mirror.call(
-                                    (JavaExpression.Method2<MirrorMaker, String, MirrorMaker>)
-                                            MirrorMaker::clientCertificate,
-                                    NewCluster.MIRROR_USER)
-                            : mirror;
-                })
-                .map(mirror -> isOld ? NewCluster.forOldBrokers(mirror) : mirror);
+                .or(() -> NewCluster.forMirror(listeners, first.hasAuthorizer()));
+    }
+
+    private JavaExpression<MirrorMaker> mirror(OldListener old) {
+        JavaExpression<MirrorMaker> mirror = NewCluster.mirror(old, running.name() + "-old-ca");
+        if (old.asksForCertificate()) {
+            mirror = mirror.call(
+                    (JavaExpression.Method2<MirrorMaker, String, MirrorMaker>) MirrorMaker::clientCertificate,
+                    NewCluster.MIRROR_USER);
+        }
+        boolean isOld = first.version().map(version -> version.isBefore(2, 1)).orElse(first.isWithZooKeeper());
+        return isOld ? NewCluster.forOldBrokers(mirror) : mirror;
     }
 
     private List<OldListener> listeners(Stream<String> names) {

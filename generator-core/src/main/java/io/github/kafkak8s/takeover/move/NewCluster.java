@@ -1,5 +1,6 @@
 package io.github.kafkak8s.takeover.move;
 
+import io.github.kafkak8s.layout.Labels;
 import io.github.kafkak8s.model.KRaft;
 import io.github.kafkak8s.model.KafkaCluster;
 import io.github.kafkak8s.model.KafkaVersion;
@@ -18,6 +19,7 @@ import io.github.kafkak8s.takeover.java.JavaExpression;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
@@ -40,7 +42,7 @@ final class NewCluster {
     static void lacksDynamicSettings(Field old, ImportProblems findings) {
         findings.add(
                 "dynamic:" + old.name(),
-                Field.missing(old.toString()),
+                old.withoutOutcome(),
                 "collect.sh could not read the dynamic settings, so the new cluster may keep records for a shorter time."
                         + " Run kafka-configs --describe --entity-type brokers, and add what it lists to the description.");
     }
@@ -63,6 +65,7 @@ final class NewCluster {
             AclOptions acls,
             ImportProblems findings,
             BiFunction<JavaExpression<Listener>, OldListener, JavaExpression<Listener>> users) {
+        PeerOptions peers = new PeerOptions(cluster.value().name(), acls.choices());
         List<JavaExpression<Listener>> clients = new ArrayList<>();
         for (OldListener old : listeners) {
             // Clients get a new address anyway, and the ports after 9092 are those of brokers and controllers.
@@ -81,7 +84,7 @@ final class NewCluster {
                             ? JavaExpression.of(Listener::mutualTls, old.describedName(), port)
                             : JavaExpression.of(Listener::plaintext, old.describedName(), port);
             old.field().otherwise(Outcome.OURS, "the new cluster has a listener for the same clients");
-            clients.add(PeerOptions.addTo(listener, old, cluster.value().name()));
+            clients.add(peers.addTo(listener, old));
         }
         JavaExpression<KafkaCluster> secured = listeners.stream().noneMatch(old -> old.hasLogin() || old.tls())
                         || onlyPlaintext(clients)
@@ -162,5 +165,19 @@ final class NewCluster {
         }
         return cluster.because("Temporary: remove MirrorMaker once all clients use this cluster.")
                 .withAll(KafkaCluster::companions, mirror.stream().toList(), MirrorMaker[]::new);
+    }
+
+    /** @param source the old listener that MirrorMaker reads from */
+    static void checkMirrorIsAdmitted(KafkaCluster cluster, OldListener source, ImportProblems findings) {
+        Map<String, String> labels =
+                Labels.selector(cluster, MirrorMaker.from(source.address()).name());
+        source.admissions().stream()
+                .filter(old -> !old.admits(cluster.namespace().name(), labels))
+                .findFirst()
+                .ifPresent(old -> findings.risk(
+                        old.brokers(),
+                        "the old NetworkPolicies do not admit MirrorMaker to the listener " + source.name()
+                                + ", so MirrorMaker would copy nothing. Admit the pods with the labels " + labels
+                                + " to the port " + source.port() + "."));
     }
 }

@@ -5,12 +5,15 @@ import io.github.kafkak8s.model.companion.MirrorMaker;
 import io.github.kafkak8s.takeover.description.OldListener;
 import io.github.kafkak8s.takeover.input.Field;
 import io.github.kafkak8s.takeover.input.ImportProblems;
-import io.github.kafkak8s.takeover.input.Outcome;
 import io.github.kafkak8s.takeover.java.JavaExpression;
+import io.github.kafkak8s.takeover.policy.OldAdmission;
+import io.github.kafkak8s.takeover.policy.OldPods;
 import io.github.kafkak8s.takeover.running.Installations.Resource;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** The listeners of a {@code Kafka} of Strimzi: those of the new cluster, and the one that MirrorMaker reads from. */
 record StrimziListeners(Resource resource, AclOptions acls, ImportProblems findings) {
@@ -28,25 +31,35 @@ record StrimziListeners(Resource resource, AclOptions acls, ImportProblems findi
                         !name.equals("plain") && !field.text("tls").equals("false"),
                         name.equals("external"))));
         for (Field field : kafka.items("listeners")) {
-            int port = field.given("port")
-                    .filter(text -> text.matches("[0-9]{1,5}"))
-                    .map(Integer::valueOf)
-                    .orElse(9092);
             listeners.add(listener(
                     field,
                     field.name(),
-                    port,
+                    port(field),
                     field.text("tls").equals("true"),
                     !field.text("type").matches("internal|cluster-ip")));
-            field.at("networkPolicyPeers")
-                    .became(
-                            Outcome.OURS,
-                            "pods in the same namespace can connect. To allow other clients, use peers(…); see docs/listeners.md");
         }
+        Optional<OldListener> source = NewCluster.forMirror(listeners, acls.areOn());
+        source.ifPresent(old -> NewCluster.checkMirrorIsAdmitted(cluster.value(), old, findings));
         return NewCluster.withMirror(
                 NewCluster.withListeners(cluster, listeners, acls, findings, (listener, old) -> listener),
-                NewCluster.forMirror(listeners, acls.areOn()).map(this::mirror),
+                source.map(this::mirror),
                 findings);
+    }
+
+    /** The brokers, with the names that Strimzi gives the listeners' ports. */
+    static OldPods pods(Resource resource) {
+        Map<String, Integer> ports = new HashMap<>(Map.of("tcp-clients", 9092, "tcp-clientstls", 9093));
+        resource.object()
+                .items("spec", "kafka", "listeners")
+                .forEach(field -> ports.put("tcp-" + field.name(), port(field)));
+        return OldPods.ofStrimzi(resource, ports);
+    }
+
+    private static int port(Field listener) {
+        return listener.given("port")
+                .filter(text -> text.matches("[0-9]{1,5}"))
+                .map(Integer::valueOf)
+                .orElse(9092);
     }
 
     private OldListener listener(Field field, String name, int port, boolean tls, boolean isOutside) {
@@ -66,7 +79,8 @@ record StrimziListeners(Resource resource, AclOptions acls, ImportProblems findi
                 .named(name)
                 .given("bootstrapServers")
                 .orElse(service + resource.objects().namespace() + ".svc:" + port);
-        return new OldListener(field, name, port, tls, mechanisms, login.equals("tls"), isOutside, address);
+        List<OldAdmission> admissions = OldAdmission.of(pods(resource), name, port, field.at("networkPolicyPeers"));
+        return new OldListener(field, name, port, tls, mechanisms, login.equals("tls"), isOutside, address, admissions);
     }
 
     /** The Secrets and their keys are those that Strimzi writes for the cluster, and for a KafkaUser. */

@@ -8,6 +8,7 @@ import io.github.kafkak8s.model.listener.Access;
 import io.github.kafkak8s.takeover.input.Field;
 import io.github.kafkak8s.takeover.input.KubernetesObjects;
 import io.github.kafkak8s.takeover.input.Shell;
+import io.github.kafkak8s.takeover.policy.OldPods;
 import io.github.kafkak8s.takeover.policy.OldPolicy;
 import io.github.kafkak8s.takeover.running.KafkaSet;
 import io.github.kafkak8s.takeover.running.OutsideServices;
@@ -45,7 +46,8 @@ public record Installation(
         return !release.isEmpty()
                 && release.equals(cluster.name())
                 && objects.all().stream()
-                        .filter(other -> release(other).equals(release) && !isPolicy(other))
+                        .filter(other -> release(other).equals(release)
+                                && !other.text("kind").equals(OldPolicy.KIND))
                         .allMatch(other ->
                                 other.text("metadata", "labels", NAME).equals(name)
                                         && (!other.text("kind").equals("StatefulSet")
@@ -65,10 +67,6 @@ public record Installation(
         return object.text("metadata", "annotations", RELEASE);
     }
 
-    private static boolean isPolicy(Field object) {
-        return object.text("kind").equals(OldPolicy.KIND);
-    }
-
     /** The StatefulSets, and the Services, ConfigMaps, claims and NetworkPolicies that their pods use. */
     List<Field> own() {
         return own(sets);
@@ -76,11 +74,25 @@ public record Installation(
 
     /** The given StatefulSets or Deployments of one namespace, and the Services, ConfigMaps, claims and NetworkPolicies that their pods use. */
     public static List<Field> own(List<KafkaSet> sets) {
+        List<Field> policies = policies(sets).stream().map(OldPolicy::object).toList();
         return sets.get(0).objects().all().stream()
                 .filter(KubernetesObjects::isRead)
-                .filter(object -> isPolicy(object)
-                        ? !KubernetesObjects.isGenerated(object) && new OldPolicy(object).isOnlyFor(sets)
-                        : sets.stream().anyMatch(set -> uses(set, object)))
+                .filter(object -> policies.contains(object) || sets.stream().anyMatch(set -> uses(set, object)))
+                .toList();
+    }
+
+    private static List<OldPolicy> policies(List<KafkaSet> sets) {
+        List<OldPods> pods = sets.stream().map(OldPods::of).toList();
+        return OldPolicy.in(sets.get(0).objects()).stream()
+                .filter(policy -> policy.isOnlyFor(pods))
+                .toList();
+    }
+
+    /** Kafka's old NetworkPolicies, except the policies that generated policies replace. */
+    List<OldPolicy> leftoverPolicies() {
+        return policies(sets).stream()
+                .filter(policy -> sets.stream()
+                        .noneMatch(set -> set.name().equals(policy.object().name())))
                 .toList();
     }
 

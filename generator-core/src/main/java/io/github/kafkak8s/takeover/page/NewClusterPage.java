@@ -44,9 +44,7 @@ public final class NewClusterPage {
                 .with("CAVEATS", SettingsSection.bullets(described.caveats().stream()))
                 .with("LISTENERS", addresses)
                 .with("POD_CHANGES", SettingsSection.bullets(described.changes().ofPods().stream()))
-                .when(
-                        "NO_POLICIES",
-                        old instanceof Workloads && OldPolicy.in(old.objects()).isEmpty())
+                .when("NO_POLICIES", OldPolicy.in(old.objects()).isEmpty())
                 .when("RECORDS_LOST_WITH_POD", losesRecordsWithPod(old))
                 .with("REPLICAS", layout.brokerCount() == 1 ? "one replica" : "up to three replicas")
                 .when("TLS", layout.hasCertificates())

@@ -17,8 +17,10 @@ import io.github.kafkak8s.takeover.running.KafkaSet;
 import io.github.kafkak8s.text.TextFile;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Renders the page with the steps that replace the old pods with new pods on the same claims, and the steps of a rollback. */
@@ -126,7 +128,15 @@ public final class TakeoverPage {
         List<String> services =
                 installation.keptServices().stream().map(Field::name).toList();
         boolean votersRejoin = cluster.coordination() instanceof KRaft.Dedicated controllers && controllers.dynamic();
-        page.when("IN_OTHER_RELEASE", installation.isOfHelm())
+        Map<Boolean, List<String>> byEgress = installation.leftoverPolicies().stream()
+                .collect(Collectors.partitioningBy(
+                        OldPolicy::restrictsEgress,
+                        Collectors.mapping(policy -> policy.object().name(), Collectors.toList())));
+        page.when("INGRESS_POLICIES", !byEgress.get(false).isEmpty())
+                .with("INGRESS_POLICIES", Shell.words(byEgress.get(false)))
+                .when("EGRESS_POLICIES", !byEgress.get(true).isEmpty())
+                .with("EGRESS_POLICIES", Shell.words(byEgress.get(true)))
+                .when("IN_OTHER_RELEASE", installation.isOfHelm())
                 .with("OTHER_RELEASE", Shell.word(first.instance().replace('`', '\'')))
                 .when("ZOOKEEPER", first.isWithZooKeeper())
                 .when("KEPT_SERVICES", !services.isEmpty())

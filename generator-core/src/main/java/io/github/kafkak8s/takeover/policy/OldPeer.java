@@ -15,24 +15,34 @@ public record OldPeer(Field field) {
         return list.items().stream().map(OldPeer::new).toList();
     }
 
-    /** The peers of a description that together select the same clients. Empty if no description can select exactly these clients. */
+    /** The peers of a description that together select the same clients. Empty if there is an {@link #obstacle}. */
     public List<NetworkPeer> described() {
-        List<NetworkPeer> peers = field.at("ipBlock").isPresent() ? addresses() : labeledPods();
-        Problems problems = new Problems();
-        PeerRules.check(problems, peers);
-        return problems.found().isEmpty() ? peers : List.of();
+        return obstacle().isEmpty() ? unchecked() : List.of();
     }
 
-    private List<NetworkPeer> addresses() {
-        return field.items("ipBlock", "except").isEmpty()
-                ? List.of(NetworkPeer.cidr(field.text("ipBlock", "cidr")))
-                : List.of();
+    /** Why no description can select exactly these clients, as a sentence. */
+    public Optional<String> obstacle() {
+        if (!field.items("ipBlock", "except").isEmpty()) {
+            return Optional.of("A description cannot exclude addresses from a range.");
+        }
+        if (field.at("ipBlock").isPresent() == selectsByLabels()) {
+            return Optional.of("A peer needs either an ipBlock or selectors.");
+        }
+        List<NetworkPeer> peers = unchecked();
+        if (peers.isEmpty()) {
+            return Optional.of("A description supports only the operator In, with 1 to " + Selector.MOST_ALTERNATIVES
+                    + " combinations of values.");
+        }
+        Problems problems = new Problems();
+        PeerRules.check(problems, peers);
+        return problems.found().stream().findFirst().map(problem -> "The peer is invalid: " + problem.message());
+    }
+
+    private List<NetworkPeer> unchecked() {
+        return selectsByLabels() ? labeledPods() : List.of(NetworkPeer.cidr(field.text("ipBlock", "cidr")));
     }
 
     private List<NetworkPeer> labeledPods() {
-        if (!selectsByLabels()) {
-            return List.of();
-        }
         List<Optional<SortedMap<String, String>>> ofNamespaces = namespaces().isGiven()
                 ? namespaces().alternatives().stream().map(Optional::of).toList()
                 : List.of(Optional.empty());
@@ -43,7 +53,7 @@ public record OldPeer(Field field) {
     }
 
     /** Whether the peer can select a pod in the policy's own namespace. The input lacks the namespace's other labels. */
-    public boolean selects(String namespace, Map<String, String> labels) {
+    boolean selects(String namespace, Map<String, String> labels) {
         return selectsByLabels() && namespaces().allows(PeerRules.NAMESPACE_LABEL, namespace) && pods().matches(labels);
     }
 

@@ -2,7 +2,6 @@ package io.github.kafkak8s.takeover.policy;
 
 import io.github.kafkak8s.takeover.input.Field;
 import io.github.kafkak8s.takeover.input.KubernetesObjects;
-import io.github.kafkak8s.takeover.running.KafkaSet;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -23,14 +22,28 @@ public record OldPolicy(Field object) {
         return new Selector(object.at("spec", "podSelector")).matches(labels);
     }
 
-    /** Whether the policy selects pods of these StatefulSets, but neither the whole namespace nor another workload of the input. */
-    public boolean isOnlyFor(List<KafkaSet> sets) {
+    public boolean selectsAny(OldPods pods) {
+        return pods.labels().stream().anyMatch(this::selects);
+    }
+
+    /**
+     * Whether the policy belongs to Kafka, and selects neither the whole namespace nor another workload of the input. The name counts too,
+     * because some versions of Bitnami's chart have a policy that selects no pod.
+     */
+    public boolean isOnlyFor(List<OldPods> kafka) {
         return !selects(Map.of())
-                && sets.stream().anyMatch(set -> selects(set.podLabels()))
+                && kafka.stream()
+                        .anyMatch(
+                                pods -> selectsAny(pods) || pods.owner().name().equals(object.name()))
                 && Stream.of("StatefulSet", "Deployment")
-                        .flatMap(sets.get(0).objects()::ofKind)
-                        .filter(workload -> sets.stream().noneMatch(set -> set.object() == workload))
+                        .flatMap(kafka.get(0).objects()::ofKind)
+                        .filter(workload -> kafka.stream().noneMatch(pods -> pods.owner() == workload))
                         .noneMatch(workload -> selects(workload.texts("spec", "template", "metadata", "labels")));
+    }
+
+    /** The values that have no place in a NetworkPolicy. */
+    public List<Field> invalidValues() {
+        return PolicySchema.invalidValues(object);
     }
 
     boolean restrictsIngress() {

@@ -1,8 +1,9 @@
 package io.github.kafkak8s.takeover.policy;
 
 import io.github.kafkak8s.takeover.input.Field;
-import io.github.kafkak8s.takeover.running.KafkaSet;
 import java.util.List;
+import java.util.Map;
+import java.util.function.ToIntFunction;
 
 /**
  * An ingress or egress rule of a NetworkPolicy of the input.
@@ -10,25 +11,45 @@ import java.util.List;
  * @param peers empty for all peers
  */
 public record PolicyRule(Field field, List<OldPeer> peers) {
+    private static final String NUMBER = "[0-9]{1,5}";
+
     public boolean allowsEverything() {
         return peers.isEmpty() && field.items("ports").isEmpty();
     }
 
-    /** Whether the rule applies to a TCP port of these pods. */
-    boolean covers(KafkaSet set, int port) {
-        return field.items("ports").isEmpty()
-                || field.items("ports").stream().anyMatch(entry -> covers(entry, set, port));
+    /** Whether the rule has a pod in the policy's namespace among its peers. */
+    public boolean selects(String namespace, Map<String, String> labels) {
+        return peers.isEmpty() || peers.stream().anyMatch(peer -> peer.selects(namespace, labels));
     }
 
-    private static boolean covers(Field entry, KafkaSet set, int port) {
+    /**
+     * Whether the rule applies to a TCP port.
+     *
+     * @param portNumber resolves the name of a port in the pod that accepts the connection
+     */
+    public boolean covers(int port, ToIntFunction<String> portNumber) {
+        return field.items("ports").isEmpty()
+                || field.items("ports").stream().anyMatch(entry -> covers(entry, port, portNumber));
+    }
+
+    /** The ports that the rule gives by name. */
+    public List<String> portNames() {
+        return field.items("ports").stream()
+                .flatMap(entry -> entry.given("port").stream())
+                .filter(port -> !port.matches(NUMBER))
+                .toList();
+    }
+
+    private static boolean covers(Field entry, int port, ToIntFunction<String> portNumber) {
         if (!entry.given("protocol").orElse("TCP").equals("TCP")) {
             return false;
         }
-        if (entry.given("port").isEmpty()) {
-            return true;
+        String first = entry.text("port");
+        if (!first.matches(NUMBER)) {
+            return first.isEmpty() || portNumber.applyAsInt(first) == port;
         }
-        int first = set.portNumber(entry.text("port"));
-        int last = entry.given("endPort").map(set::portNumber).orElse(first);
-        return first <= port && port <= last;
+        String last =
+                entry.given("endPort").filter(text -> text.matches(NUMBER)).orElse(first);
+        return Integer.parseInt(first) <= port && port <= Integer.parseInt(last);
     }
 }

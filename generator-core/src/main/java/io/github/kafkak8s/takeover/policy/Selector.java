@@ -9,7 +9,7 @@ import java.util.SortedMap;
 /** A label selector of the input. A selector without requirements matches everything. */
 record Selector(Field field) {
     /** Each combination of values becomes a line of the description. */
-    private static final int MOST_ALTERNATIVES = 50;
+    static final int MOST_ALTERNATIVES = 50;
 
     /** In a peer, {@code {}} selects everything, whereas a missing selector or {@code null} has a default. */
     boolean isGiven() {

@@ -166,7 +166,7 @@ public final class Installations {
 
     /** What prints all that an import reads of Strimzi. */
     public static String strimziExport(String namespace) {
-        return "kubectl get kafka,kafkanodepool,kafkatopic -o yaml -n " + Shell.word(namespace);
+        return "kubectl get kafka,kafkanodepool,kafkatopic,networkpolicy -o yaml -n " + Shell.word(namespace);
     }
 
     private static List<Workloads> clusters(List<KafkaSet> sets) {

@@ -140,13 +140,6 @@ public record KafkaSet(
                         .anyMatch(podName.asPredicate());
     }
 
-    /** The labels of the first pod. */
-    public Map<String, String> podLabels() {
-        Map<String, String> labels = object.texts("spec", "template", "metadata", "labels");
-        labels.put(Labels.POD_NAME, name() + "-0");
-        return labels;
-    }
-
     /** Whether a Service leads to pods of it. */
     public boolean isSelectedBy(Field service) {
         Field selector = service.at("spec", "selector");
