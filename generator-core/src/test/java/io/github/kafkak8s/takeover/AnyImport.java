@@ -19,12 +19,17 @@ public final class AnyImport {
             + Source.CP_HELM_CHARTS.nodeFiles().orElseThrow()
             + Source.YOLEAN.nodeFiles().orElseThrow();
 
+    /** With these, a damaged NetworkPolicy also reaches the description and the page. */
+    private static final String[] ACCEPTED = Stream.concat(
+                    Stream.of(ImportTest.ALL), Stream.of("policy:clients", "peers:CLIENT", "peers:PLAINTEXT"))
+            .toArray(String[]::new);
+
     private AnyImport() {}
 
     /** What is described; empty if that is refused, which must have a reason. */
     public static Optional<Import.Result> of(String objects, String nodeFiles) {
         try {
-            Import.Result result = Import.of(Source.request(objects, Optional.of(nodeFiles), ImportTest.ALL));
+            Import.Result result = Import.of(Source.request(objects, Optional.of(nodeFiles), ACCEPTED));
             assertThat(result.className()).matches("([A-Z][A-Za-z0-9]*)?Kafka");
             assertThat(result.files())
                     .hasSizeLessThan(5)

@@ -17,6 +17,31 @@ import net.jqwik.api.lifecycle.AfterContainer;
 
 /** Whatever stands in the input, an import describes it or refuses it in its own words, and what it writes compiles. */
 class HostileImportTest {
+    private static final String POLICY = """
+            ---
+            apiVersion: networking.k8s.io/v1
+            kind: NetworkPolicy
+            metadata:
+              name: clients
+            spec:
+              podSelector: {}
+              ingress:
+              - ports:
+                - port: 9000
+                  endPort: 32000
+                from:
+                - ipBlock:
+                    cidr: 10.0.0.0/8
+                - namespaceSelector:
+                    matchLabels:
+                      team: shop
+                  podSelector:
+                    matchExpressions:
+                    - key: app
+                      operator: In
+                      values: [cart]
+            """;
+
     private static int described;
 
     /** A fixture with some of its lines, or parts of them, replaced, doubled or taken away. */
@@ -32,8 +57,8 @@ class HostileImportTest {
                 .ofMinSize(1)
                 .ofMaxSize(4);
         return Combinators.combine(Arbitraries.of(Source.values()), damages).as((source, all) -> {
-            List<String> lines =
-                    new java.util.ArrayList<>(source.objects().lines().toList());
+            List<String> lines = new java.util.ArrayList<>(
+                    (source.objects() + POLICY).lines().toList());
             all.forEach(damage -> damage.to(lines));
             return String.join("\n", lines);
         });
