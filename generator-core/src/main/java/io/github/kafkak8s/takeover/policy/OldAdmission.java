@@ -20,7 +20,7 @@ public record OldAdmission(String listener, Field brokers, boolean isRestricted,
         return of(pods, listener, port, Field.missing("networkPolicyPeers"));
     }
 
-    /** @param networkPolicyPeers of a listener of Strimzi. The operator copies them into a policy, which the input may lack. */
+    /** Also admits the {@code networkPolicyPeers} of a listener of Strimzi. The operator copies them into a policy, which the input may lack. */
     public static List<OldAdmission> of(OldPods pods, String listener, int port, Field networkPolicyPeers) {
         List<OldPolicy> policies = pods.ignorePolicies() ? List.of() : OldPolicy.in(pods.objects());
         return pods.labels().stream()
