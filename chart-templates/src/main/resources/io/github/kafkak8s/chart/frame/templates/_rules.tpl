@@ -159,7 +159,7 @@ Arguments: the value, its rule, its path, a context. With prune in the context, 
 {{- if not $rule.properties }}is not a valid name here. Use letters, digits and the separators that Kubernetes allows
 {{- else }}
 {{- if hasPrefix "config." $path }}is not a broker setting of Kafka [= cluster.version() =], or the chart sets it
-{{- else if $isSetting }}is not a topic setting of Kafka [= cluster.version() =]
+{{- else if $isSetting }}is not a topic setting of Kafka [= cluster.version() =], or only rebalancing sets it
 {{- else }}is not a value of this chart
 {{- end }}
 {{- with get $nearest $case }}. Did you mean {{ . }}?
