@@ -3,7 +3,7 @@ name: kafka
 description: Apache Kafka 3.9.2 with KRaft.
 type: application
 # Version of this chart.
-version: 1.1.38
+version: 1.1.39
 # Version of Kafka.
 appVersion: "3.9.2"
 kubeVersion: ">=1.31.0-0"

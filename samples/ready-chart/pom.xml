@@ -6,7 +6,7 @@
   <groupId>com.example</groupId>
   <artifactId>kafka-ready-chart</artifactId>
   <!-- The version of the chart. Refreshing the goldens raises the last number when the chart changes. -->
-  <version>1.1.38</version>
+  <version>1.1.39</version>
 
   <properties>
     <maven.compiler.release>17</maven.compiler.release>

@@ -153,7 +153,7 @@
 {{- if not $rule.properties }}is not a valid name here. Use letters, digits and the separators that Kubernetes allows
 {{- else }}
 {{- if hasPrefix "config." $path }}is not a broker setting of Kafka 4.4.0, or the chart sets it
-{{- else if $isSetting }}is not a topic setting of Kafka 4.4.0
+{{- else if $isSetting }}is not a topic setting of Kafka 4.4.0, or only rebalancing sets it
 {{- else }}is not a value of this chart
 {{- end }}
 {{- with get $nearest $case }}. Did you mean {{ . }}?

@@ -1,7 +1,7 @@
 {{ include "kafka-k8s.kafka.values" . -}}
 {{- /* Renders nothing, but stops Helm with all problems. */}}
-{{- define "kafka-k8s.kafka.digest" }}014622805225{{ end }}
-{{- if ne (include "kafka-k8s.kafka.digest" .) "014622805225" }}
+{{- define "kafka-k8s.kafka.digest" }}66970a76007e{{ end }}
+{{- if ne (include "kafka-k8s.kafka.digest" .) "66970a76007e" }}
 {{- fail "1 problem(s)\n  chart kafka: the umbrella chart contains a different chart with the same name, and Helm would mix up their templates. Rename one of the two descriptions. To keep the name of a running cluster, set fullnameOverride." }}
 {{- end }}
 {{- $problems := print (include "kafka-k8s.kafka.problems" .) (include "kafka-k8s.kafka.objectProblems" .) | replace "\r" "" | splitList "\n" | compact | concat .foreignProblems }}

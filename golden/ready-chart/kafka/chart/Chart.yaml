@@ -3,7 +3,7 @@ name: kafka
 description: Apache Kafka 4.4.0 with KRaft.
 type: application
 # Version of this chart.
-version: 1.1.38
+version: 1.1.39
 # Version of Kafka.
 appVersion: "4.4.0"
 kubeVersion: ">=1.31.0-0"

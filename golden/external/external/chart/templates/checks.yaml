@@ -1,7 +1,7 @@
 {{ include "kafka-k8s.external.values" . -}}
 {{- /* Renders nothing, but stops Helm with all problems. */}}
-{{- define "kafka-k8s.external.digest" }}524542954f62{{ end }}
-{{- if ne (include "kafka-k8s.external.digest" .) "524542954f62" }}
+{{- define "kafka-k8s.external.digest" }}8f5b5bf22c46{{ end }}
+{{- if ne (include "kafka-k8s.external.digest" .) "8f5b5bf22c46" }}
 {{- fail "1 problem(s)\n  chart external: the umbrella chart contains a different chart with the same name, and Helm would mix up their templates. Rename one of the two descriptions. To keep the name of a running cluster, set fullnameOverride." }}
 {{- end }}
 {{- $problems := print (include "kafka-k8s.external.problems" .) (include "kafka-k8s.external.objectProblems" .) | replace "\r" "" | splitList "\n" | compact | concat .foreignProblems }}

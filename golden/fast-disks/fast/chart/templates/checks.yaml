@@ -1,7 +1,7 @@
 {{ include "kafka-k8s.fast.values" . -}}
 {{- /* Renders nothing, but stops Helm with all problems. */}}
-{{- define "kafka-k8s.fast.digest" }}2c55c32d9c43{{ end }}
-{{- if ne (include "kafka-k8s.fast.digest" .) "2c55c32d9c43" }}
+{{- define "kafka-k8s.fast.digest" }}29f85fa451cf{{ end }}
+{{- if ne (include "kafka-k8s.fast.digest" .) "29f85fa451cf" }}
 {{- fail "1 problem(s)\n  chart fast: the umbrella chart contains a different chart with the same name, and Helm would mix up their templates. Rename one of the two descriptions. To keep the name of a running cluster, set fullnameOverride." }}
 {{- end }}
 {{- $problems := print (include "kafka-k8s.fast.problems" .) (include "kafka-k8s.fast.objectProblems" .) | replace "\r" "" | splitList "\n" | compact | concat .foreignProblems }}

@@ -1,7 +1,7 @@
 {{ include "kafka-k8s.shop.values" . -}}
 {{- /* Renders nothing, but stops Helm with all problems. */}}
-{{- define "kafka-k8s.shop.digest" }}5c9d84682f36{{ end }}
-{{- if ne (include "kafka-k8s.shop.digest" .) "5c9d84682f36" }}
+{{- define "kafka-k8s.shop.digest" }}e0efa41ba947{{ end }}
+{{- if ne (include "kafka-k8s.shop.digest" .) "e0efa41ba947" }}
 {{- fail "1 problem(s)\n  chart shop: the umbrella chart contains a different chart with the same name, and Helm would mix up their templates. Rename one of the two descriptions. To keep the name of a running cluster, set fullnameOverride." }}
 {{- end }}
 {{- $problems := print (include "kafka-k8s.shop.problems" .) (include "kafka-k8s.shop.objectProblems" .) | replace "\r" "" | splitList "\n" | compact | concat .foreignProblems }}
